@@ -4,11 +4,8 @@ set(CMAKE_AUTORCC ON)
 
 # The charts, which the GUI and nines-figures share.
 add_library(nines_charts STATIC
-  charts/chart.cpp
   charts/chart_view.cpp
   charts/chart_view.hpp
-  charts/result_charts.cpp
-  charts/study_charts.cpp
   style/phrases.cpp
   style/theme.cpp
   style/formatting.cpp)
@@ -28,7 +25,7 @@ file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_g
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
   results/*.?pp review/*.?pp start/*.?pp work/*.?pp)
 list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|formatting)\\.")  # of the charts
-add_library(nines_gui STATIC ${sources} icons.qrc)
+add_library(nines_gui STATIC ${sources} charts/painted_plot.cpp icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.

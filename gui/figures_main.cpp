@@ -11,7 +11,7 @@
 
 #include "engine/base/json.hpp"
 #include "gui/charts/chart_view.hpp"
-#include "gui/charts/study_charts.hpp"
+#include "studies/report/charts/study_charts.hpp"
 #include "studies/study/resume.hpp"
 #include "studies/version/version.hpp"
 
@@ -19,6 +19,8 @@ namespace {
 
 using namespace nines;
 using namespace nines::gui;
+using namespace nines::report;
+constexpr Language kLanguage = Language::english;
 constexpr std::size_t kMaxDesignsPerChart = 24;
 constexpr std::size_t kMaxDesignsWithOwnCharts = 6;
 
@@ -121,7 +123,8 @@ std::vector<ParetoPoint> compute_pareto_points(const StudyEstimates& estimates,
 void append_first_service_charts(const Topology& topology, const CampaignResult& result,
                                  const std::string& design, Json& charts) {
   // Only the first service is charted; the report's tables cover the others.
-  for (const Chart& chart : without_repeated_breakdowns(make_result_charts(topology, result, 0))) {
+  for (const Chart& chart :
+       without_repeated_breakdowns(make_result_charts(topology, result, kLanguage, 0))) {
     if (!chart.empty()) charts.push_back(chart_to_json(chart, design));
   }
 }
@@ -143,9 +146,10 @@ Json render_study_charts(const std::string& path) {
   const RateReportingPeriod& rate_basis = estimates.designs.front().estimates.rate_basis;
   const Comparison comparison = to_comparison(study, estimates, kMaxDesignsPerChart);
   if (comparison.designs.size() > 1) {
-    charts.push_back(chart_to_json(make_downtime_by_design_chart(comparison, 0), ""));
+    charts.push_back(chart_to_json(make_downtime_by_design_chart(comparison, kLanguage, 0), ""));
     charts.push_back(chart_to_json(
-        make_baseline_differences_chart(comparison, ComparedMeasure::unavailability), ""));
+        make_baseline_differences_chart(comparison, kLanguage, ComparedMeasure::unavailability),
+        ""));
   }
   std::string currency;
   const std::vector<ParetoPoint> points = compute_pareto_points(estimates, currency);
@@ -154,11 +158,12 @@ Json render_study_charts(const std::string& path) {
       [](const ParetoPoint& a, const ParetoPoint& b) { return a.cost_per_year < b.cost_per_year; });
   // A Pareto chart is pointless if all designs cost the same.
   if (!points.empty() && cheapest->cost_per_year < most_expensive->cost_per_year)
-    charts.push_back(chart_to_json(make_pareto_chart(points, currency, rate_basis), ""));
+    charts.push_back(chart_to_json(make_pareto_chart(points, currency, rate_basis, kLanguage), ""));
   if (study.sweep == SweepKind::one_at_a_time) {
     const std::string service = loaded.base_topology->topology->services.front().name;
     const auto bars = make_tornado_bars(study, estimates, ComparedMeasure::unavailability, service);
-    if (!bars.empty()) charts.push_back(chart_to_json(make_tornado_chart(bars, rate_basis), ""));
+    if (!bars.empty())
+      charts.push_back(chart_to_json(make_tornado_chart(bars, rate_basis, kLanguage), ""));
   }
   for (const Json& chart_json : design_charts.elements()) charts.push_back(chart_json);
   return {{"version", version()}, {"figures", std::move(charts)}};

@@ -12,6 +12,7 @@
 #include <QChart>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QCoreApplication>
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -28,54 +29,28 @@
 #include <QPrinter>
 #include <QSvgGenerator>
 
-#include "gui/charts/tr_context.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/charts/axis.hpp"
 
 namespace nines::gui {
 namespace {
+
+using report::AxisRange;
+using report::BandSeries;
+using report::BarSeries;
+using report::ChartAxis;
+using report::DotAndWhiskerSeries;
+using report::LineSeries;
+using report::ReferenceLine;
+
+struct Charts {
+  Q_DECLARE_TR_FUNCTIONS(Charts)
+};
 
 constexpr int kMaxTicks = 7;
 constexpr int kMaxBarThickness = 20;
 constexpr int kBarLabelWidth = 56;
 constexpr std::size_t kMaxPointsPerSeries = 2000;
-
-/// Returns the plot coordinate of `value`: its log10 on a logarithmic axis, else the value itself.
-double to_linear_or_log_coordinate(const ChartAxis& axis, double value) {
-  return axis.is_logarithmic ? std::log10(std::max(value, 1e-300)) : value;
-}
-
-struct AxisRange {
-  double low = 0.0;
-  double high = 1.0;
-};
-
-AxisRange compute_axis_range(const ChartAxis& axis, const std::vector<double>& values) {
-  if (!axis.categories.empty()) return {-0.5, static_cast<double>(axis.categories.size()) - 0.5};
-  AxisRange range{1e300, -1e300};
-  for (const double v : values) {
-    if (!std::isfinite(v) || (axis.is_logarithmic && v <= 0)) continue;
-    range.low = std::min(range.low, to_linear_or_log_coordinate(axis, v));
-    range.high = std::max(range.high, to_linear_or_log_coordinate(axis, v));
-  }
-  if (range.low > range.high) range = {0.0, 1.0};
-  const double padding = 0.04 * (range.high - range.low);
-  if (axis.is_logarithmic || range.low < 0) range.low -= padding;
-  range.high += padding;
-  if (axis.min) range.low = to_linear_or_log_coordinate(axis, *axis.min);
-  if (axis.max) range.high = to_linear_or_log_coordinate(axis, *axis.max);
-  if (!(range.high > range.low)) {
-    const double half_span = range.low == 0 ? 0.5 : 0.1 * std::abs(range.low);
-    range.low -= axis.min ? 0.0 : half_span;
-    range.high += half_span;
-  }
-  return range;
-}
-
-std::vector<double> compute_ticks(const ChartAxis& axis, AxisRange range) {
-  return axis.is_logarithmic ? round_logarithmic_ticks(axis.unit, std::pow(10.0, range.low),
-                                                       std::pow(10.0, range.high), kMaxTicks)
-                             : round_ticks(axis.unit, range.low, range.high, kMaxTicks);
-}
 
 /// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.
 class BarsAndMarkersItem final : public QGraphicsObject {
@@ -168,6 +143,7 @@ class BarsAndMarkersItem final : public QGraphicsObject {
     const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
     if (line.is_vertical) {
       const double x = to_pixel(line.axis_value, 0.0).x();
+      if (x > plot.right() + 1) return;
       painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
       const bool fits_on_right = x + width < plot.right();
       painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + scaled_px(12)),
@@ -223,24 +199,14 @@ std::vector<LineSeries::Point> downsample(const std::vector<LineSeries::Point>& 
   return out;
 }
 
-/// Widens the range of a logarithmic axis until it contains at least two ticks.
-AxisRange widen_to_two_ticks(const ChartAxis& axis, AxisRange range) {
-  constexpr int kMaxSteps = 40;  // 0.25 decades each, so ten decades at most
-  for (int i = 0; i < kMaxSteps && axis.is_logarithmic && compute_ticks(axis, range).size() < 2;
-       ++i) {
-    range.low -= axis.min ? 0.0 : 0.25;
-    range.high += 0.25;
-  }
-  return range;
-}
-
 QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& theme) {
   auto* out = new QCategoryAxis;
   out->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
   out->setStartValue(range.low);
   if (axis.categories.empty()) {
-    for (const double tick : compute_ticks(axis, range)) {
-      out->append(format_tick(tick, axis.unit), to_linear_or_log_coordinate(axis, tick));
+    for (const double tick : compute_ticks(axis, range, kMaxTicks)) {
+      out->append(to_qstring(format_tick(ui_localiser(), tick, axis.unit)),
+                  to_linear_or_log_coordinate(axis, tick));
     }
   } else {
     for (std::size_t i = 0; i < axis.categories.size(); ++i) {
@@ -304,43 +270,6 @@ void reset_chart(QChart& chart, const Chart& data, const Theme& theme) {
       QStringLiteral("<br/><span style=\"font-size:%1px\">&nbsp;</span>").arg(scaled_px(kSpacing));
   chart.setTitle("<div align=\"center\">" + title + "</div>");
   chart.legend()->hide();
-}
-
-/// Returns the ranges of the x and the y axis.
-std::pair<AxisRange, AxisRange> compute_axis_ranges(const Chart& data) {
-  std::vector<double> xs;
-  std::vector<double> ys;
-  for (const LineSeries& line : data.lines) {
-    for (const LineSeries::Point& p : line.points) {
-      xs.push_back(p.x);
-      ys.push_back(p.y);
-    }
-  }
-  for (const BandSeries& band : data.bands) {
-    for (const BandSeries::RangeAtX& s : band.ranges) {
-      xs.push_back(s.x);
-      ys.insert(ys.end(), {s.low, s.high});
-    }
-  }
-  for (const BarSeries& bars : data.bar_series) {
-    for (const BarSeries::Bar& bar : bars.bars) {
-      std::vector<double>& base_values = bars.is_horizontal ? ys : xs;
-      std::vector<double>& bar_values = bars.is_horizontal ? xs : ys;
-      base_values.insert(base_values.end(), {bar.from, bar.to});
-      bar_values.insert(bar_values.end(), {0.0, bar.value, bar.low.value_or(bar.value),
-                                           bar.high.value_or(bar.value)});
-    }
-  }
-  for (const DotAndWhiskerSeries& dots : data.dot_series) {
-    for (const DotAndWhiskerSeries::Dot& dot : dots.dots) {
-      xs.insert(xs.end(), {dot.value, dot.low, dot.high});
-      if (data.y.categories.empty()) ys.push_back(dot.y);
-    }
-  }
-  for (const ReferenceLine& line : data.reference_lines)
-    (line.is_vertical ? xs : ys).push_back(line.axis_value);
-  return {widen_to_two_ticks(data.x, compute_axis_range(data.x, xs)),
-          widen_to_two_ticks(data.y, compute_axis_range(data.y, ys))};
 }
 
 QAreaSeries* make_band_series(const BandSeries& band, const Chart& data, AxisRange y_range,

@@ -5,10 +5,12 @@
 #include <QPainter>
 #include <QString>
 
-#include "gui/charts/chart.hpp"
 #include "gui/style/theme.hpp"
+#include "studies/report/charts/chart.hpp"
 
 namespace nines::gui {
+
+using report::Chart;
 
 /// A widget that shows a chart in the current theme. Its context menu saves, copies and prints it.
 class ChartView final : public QChartView {

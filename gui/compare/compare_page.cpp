@@ -464,18 +464,18 @@ void ComparePage::start_comparison() {
 std::vector<Chart> ComparePage::charts() const {
   std::vector<Chart> charts;
   if (!comparison_) return charts;
-  charts.push_back(make_downtime_by_design_chart(*comparison_, 0));
+  charts.push_back(report::make_downtime_by_design_chart(*comparison_, ui_language(), 0));
   for (const ComparedMeasure measure :
        {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
         ComparedMeasure::lost_writes_per_year}) {
-    Chart chart = make_baseline_differences_chart(*comparison_, measure);
+    Chart chart = report::make_baseline_differences_chart(*comparison_, ui_language(), measure);
     chart.file_stem += std::to_string(charts.size());
     const bool has_data = !chart.dot_series.front().dots.empty();
     if (has_data) charts.push_back(std::move(chart));
   }
   if (charts.size() < 4) {
-    Chart chart =
-        make_baseline_differences_chart(*comparison_, ComparedMeasure::failed_requests_per_year);
+    Chart chart = report::make_baseline_differences_chart(
+        *comparison_, ui_language(), ComparedMeasure::failed_requests_per_year);
     if (!chart.dot_series.front().dots.empty()) charts.push_back(std::move(chart));
   }
   return charts;

@@ -6,11 +6,11 @@
 #include <optional>
 
 #include "engine/base/lists.hpp"
-#include "gui/charts/result_charts.hpp"
 #include "gui/compare/design_changes.hpp"
 #include "gui/editing/alternatives.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/charts/result_charts.hpp"
 
 namespace nines::gui {
 namespace {

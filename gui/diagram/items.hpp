@@ -8,6 +8,7 @@
 #include <QGraphicsItem>
 
 #include "gui/style/glyphs.hpp"
+#include "gui/style/painted_page.hpp"
 #include "gui/style/theme.hpp"
 #include "topologies/layout/table_layout.hpp"
 
@@ -60,7 +61,6 @@ QSizeF badge_size(const QString& label, double zoom);
 void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& theme);
 void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
                        Qt::Alignment align = Qt::AlignLeft);
-inline QRectF to_qrect(const Box& box) { return {box.x, box.y, box.width, box.height}; }
 /// Returns the localiser for the UI language.
 report::Localiser diagram_localiser();
 

@@ -12,13 +12,13 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
-#include "gui/charts/result_charts.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/editing/cited_values.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
+#include "studies/report/charts/result_charts.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/distribution_parser.hpp"
@@ -662,7 +662,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
                                            : nullptr;
   distribution_chart_view_->setVisible(distribution != nullptr);
   if (!distribution) return;
-  Chart chart = make_density_and_hazard_chart(*distribution);
+  Chart chart = report::make_density_and_hazard_chart(*distribution, ui_language());
   chart.title = row->text(1).toStdString();
   distribution_chart_view_->show_chart(chart);
 }

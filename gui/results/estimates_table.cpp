@@ -13,6 +13,7 @@
 #include "gui/style/theme.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::gui {
 namespace {
@@ -124,12 +125,12 @@ QString format_measure_value(const std::string& measure, double value) {
   const QRegularExpressionMatch match = parse_measure_key(measure);
   const QString stem = match.captured(1);
   if (match.hasCaptured(3)) return format_duration(value);
-  if (stem == "nines") return QString::number(value, 'f', 2);
+  if (stem == "nines") return to_qstring(report::format_nines(value));
   const Measure* const declared = match.hasCaptured(2) ? nullptr : find_measure(to_utf8(stem));
   const bool is_share =
       declared != nullptr ? declared->kind == Measure::Kind::share : !match.hasCaptured(2);
   if (is_share) {
-    return value > 0.99 && value < 1.0 ? format_percent(value)
+    return value > 0.99 && value < 1.0 ? to_qstring(report::format_percent(ui_localiser(), value))
                                        : format_value(value, DisplayUnit::percent);
   }
   return value > 0 && value < 1e-4

@@ -105,7 +105,7 @@ double add_caveat(PaintedPage& page, double y, const Topology& topology,
     buttons_width += PaintedPage::button_width(button.text, button.role) + kSpacing;
   const bool is_beside = buttons_width < 0.5 * page.width();
   const QRectF text = page.add_text(
-      capitalise_unless_element_name(line.text, topology), {FontSize::large, tone_color(line.tone)},
+      as_sentence_start(line.text, topology), {FontSize::large, tone_color(line.tone)},
       {kIndent, text_y}, page.width() - kIndent - (is_beside ? buttons_width + kSpacing : 0.0));
   if (buttons.empty()) return text.bottom() + 2;
   const QPointF start =
@@ -198,9 +198,9 @@ void lay_out_result_slide(PaintedPage& page, const DisplayedSimulationResult& sn
         {80 + label_width, y + 6,
          (page.width() - 80 - label_width) * cause.share.value / headline.causes[0].share.value,
          24},
-        page.theme().color_of(color_for_heat_level(heat_level)));
-    y = page.add_text(capitalise_unless_element_name(cause.label, topology), {FontSize::large},
-                      {80, y + 6}, label_width - kSpacing)
+        page.theme().color_of(report::color_for_heat_level(heat_level)));
+    y = page.add_text(as_sentence_start(cause.label, topology), {FontSize::large}, {80, y + 6},
+                      label_width - kSpacing)
             .bottom() +
         6;
   }

@@ -7,11 +7,11 @@
 #include <QMessageBox>
 #include <QVBoxLayout>
 
-#include "gui/charts/result_charts.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/result_summary.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/charts/result_charts.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/run_report.hpp"
 
@@ -299,8 +299,8 @@ void ResultsPage::update_view() {
 
 std::vector<Chart> ResultsPage::charts() const {
   if (!snapshot_.has_estimates()) return {};
-  return make_result_charts(*snapshot_.diagram_content.topology, *snapshot_.result,
-                            snapshot_.service_index);
+  return report::make_result_charts(*snapshot_.diagram_content.topology, *snapshot_.result,
+                                    ui_language(), snapshot_.service_index);
 }
 
 void ResultsPage::solve_markov_chain() {

@@ -7,8 +7,11 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "gui/charts/painted_plot.hpp"
 #include "gui/results/stat_panels.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/format/cause_phrases.hpp"
+#include "studies/report/summary/downtime_histogram.hpp"
 
 namespace nines::gui {
 namespace {
@@ -28,71 +31,28 @@ double add_heading(PaintedPage& page, PageColumn column, const QString& title,
          kHeadingGap;
 }
 
-ServiceObjectives service_objectives(const DisplayedSimulationResult& snapshot) {
-  const auto& services = snapshot.result->estimates.services;
-  return snapshot.result->campaign.measure_options.objectives.for_service(
-      services[snapshot.service_estimates().parent_service_index.value_or(snapshot.service_index)]
-          .name);
-}
-
-/// Labels round times below the histogram, and its last bar, which has no upper end.
-void add_histogram_ticks(PaintedPage& page, PageColumn axis, double bin_width_s) {
-  constexpr double kBins = report::DowntimeHistogram::kBinCount;
-  const QString last_label = Results::tr("more");
-  const double last_label_x =
-      axis.x + axis.width - PaintedPage::text_width(last_label, kCaptionStyle) - 2;
-  page.add_text(last_label, kCaptionStyle, {last_label_x, axis.y + 6}, axis.width);
-  for (const double tick_s : round_ticks(DisplayUnit::duration, 0.0, (kBins - 1) * bin_width_s,
-                                         static_cast<int>(axis.width / 60) + 1)) {
-    const QString label = format_tick(tick_s, DisplayUnit::duration);
-    const double x = axis.x + axis.width * tick_s / (kBins * bin_width_s);
-    const double half_width = PaintedPage::text_width(label, kCaptionStyle) / 2;
-    if (x + half_width + kSpacing > last_label_x) break;
-    page.add_filled_rect({std::max(axis.x, x - 1.5), axis.y, 1, 5}, page.theme().border);
-    page.add_text(label, kCaptionStyle, {std::max(axis.x, x - half_width), axis.y + 6}, axis.width);
-  }
-}
-
-double add_downtime_histogram(PaintedPage& page, PageColumn column,
+double add_downtime_histogram(PaintedPage& page, PageColumn column, const report::Chart& chart,
                               const report::DowntimeHistogram& histogram) {
-  constexpr double kHeight = 104.0;
-  constexpr std::size_t kBins = report::DowntimeHistogram::kBinCount;
-  const double max_count = std::ranges::max(histogram.counts);
-  const double bar_pitch = column.width / kBins;
-  const double baseline_y = column.y + (histogram.allowed_s ? 20.0 : 0.0) + kHeight;
-  const Theme& theme = page.theme();
-  for (std::size_t bin = 0; bin < kBins; ++bin) {
-    const double count = histogram.counts[bin];
-    const double height = count > 0 ? std::max(1.5, kHeight * count / max_count) : 0.0;
-    const double x = column.x + static_cast<double>(bin) * bar_pitch;
-    page.add_filled_rect({x, baseline_y - height, bar_pitch - 2, height},
-                         theme.color_of(histogram_bin_color(histogram, bin)));
+  const report::Plot plot =
+      add_plot(page, chart, {column.x, column.y, column.width, 124}, YAxis::hidden);
+  const double bin_width = column.width / report::DowntimeHistogram::kBinCount;
+  for (std::size_t bin = 0; bin < histogram.counts.size(); ++bin) {
     const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
     const QString from = format_duration(from_s);
-    page.add_hotspot(
-        {x, baseline_y - kHeight, bar_pitch, kHeight},
-        (bin + 1 == kBins ? Results::tr("over %1").arg(from)
+    page.add_hotspot({plot.point(from_s, 0).x, column.y, bin_width, plot.area.height},
+                     (bin + 1 == histogram.counts.size()
+                          ? Results::tr("over %1").arg(from)
                           : format_range(from, format_duration(from_s + histogram.bin_width_s))) +
-            ": " + format_rounded_integer(count));
+                         ": " + format_rounded_integer(histogram.counts[bin]));
   }
-  page.add_filled_rect({column.x, baseline_y, column.width - 2, 1}, theme.border);
-  add_histogram_ticks(page, {column.x, baseline_y, column.width}, histogram.bin_width_s);
-  if (histogram.allowed_s) {
-    const PaintedPage::TextStyle style{FontSize::body, &Theme::text, FontWeight::bold};
-    const QString text = Results::tr("objective: %1").arg(format_duration(*histogram.allowed_s));
-    const double allowed_bins = *histogram.allowed_s / histogram.bin_width_s;
-    const double x = column.x + std::min<double>(allowed_bins, kBins) * bar_pitch - 1;
-    const double label_width = PaintedPage::text_width(text, style);
-    for (double y = column.y; y < baseline_y && allowed_bins < kBins; y += 8)
-      page.add_filled_rect({x - 1, y, 2, 4}, theme.text);
-    const double label_x =
-        x + 8 + label_width < column.x + column.width ? x + 8 : x - 8 - label_width;
-    page.add_text(text, style, {std::max(column.x, label_x), column.y - 4}, label_width + 1);
-  }
-  return baseline_y + 28;
+  return plot.area.bottom() + 28;
 }
 
 }  // namespace
+
+QString as_sentence_start(const std::string& text, const Topology& topology) {
+  return to_qstring(report::capitalise_unless_element_name(text, topology, ui_language()));
+}
 
 double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,
                              const report::DowntimeBreakdown& breakdown,
@@ -111,14 +71,14 @@ double add_breakdown_section(PaintedPage& page, PageColumn column, const Topolog
     page.add_text(format_whole_percent(share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight},
                   {column.x - 12, y - 2}, kShareWidth);
-    y = page.add_text(capitalise_unless_element_name(cause.label, topology), {FontSize::large},
-                      {x, y}, column.width - kShareWidth)
+    y = page.add_text(as_sentence_start(cause.label, topology), {FontSize::large}, {x, y},
+                      column.width - kShareWidth)
             .bottom() +
         2;
     const double width = std::max(2.0, full_bar_width * share.value);
     const std::size_t heat_level = report::heat_level_of_share(share.value);
     page.add_filled_rect({x, y, width, 16},
-                         page.theme().color_of(color_for_heat_level(heat_level)));
+                         page.theme().color_of(report::color_for_heat_level(heat_level)));
     const QString low = QString::number(std::floor(100.0 * share.low));
     const double high = std::ceil(100.0 * std::min(1.0, share.high)) / 100.0;
     if (heat_level > 0 && share.low < 1.0) {
@@ -136,23 +96,25 @@ double add_breakdown_section(PaintedPage& page, PageColumn column, const Topolog
 double add_downtime_section(PaintedPage& page, PageColumn column,
                             const DisplayedSimulationResult& snapshot) {
   const ServiceEstimates& s = snapshot.service_estimates();
-  const bool is_yearly = has_one_year_runs(snapshot.result->campaign);
+  const bool is_yearly = snapshot.report().has_one_year_runs();
   const QString run_count =
       format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
   const report::DowntimeHistogram histogram =
       report::make_downtime_histogram(snapshot.report(), ui_language(), snapshot.service_index);
-  QString title = downtime_histogram_title(snapshot.result->campaign);
+  const report::Chart chart = report::make_downtime_histogram_chart(
+      snapshot.report(), ui_language(), snapshot.service_index);
   QString subtitle = is_yearly ? Results::tr("distribution over %1 simulated years").arg(run_count)
                                : Results::tr("distribution over %1 runs").arg(run_count);
+  std::string title = report::downtime_histogram_title(snapshot.report(), ui_language());
   if (outages_are_rare) {
     subtitle = is_yearly ? Results::tr("most years have no outage")
                          : Results::tr("most runs have no outage");
   } else if (histogram.windows) {
-    title = to_qstring(histogram.windows->title);
+    title = chart.title;
     subtitle = to_qstring(histogram.windows->subtitle);
   }
-  double y = add_heading(page, column, title, subtitle);
+  double y = add_heading(page, column, to_qstring(title), subtitle);
   const auto add_line = [&](const QString& one_in, const QString& description) {
     const QString frequency =
         (is_yearly ? Results::tr("1 year in %1") : Results::tr("1 run in %1")).arg(one_in);
@@ -177,7 +139,7 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
               .bottom() +
           kHeadingGap;
     }
-    y = add_downtime_histogram(page, {column.x, y, column.width}, histogram);
+    y = add_downtime_histogram(page, {column.x, y, column.width}, chart, histogram);
   }
   const Quantiles& q = s.downtime_quantiles_s;
   for (const auto& [one_in, quantile] :
@@ -212,7 +174,7 @@ double add_outage_durations_section(PaintedPage& page, PageColumn column,
   if (std::isfinite(median_s))
     subtitle += Results::tr(", median %1").arg(format_duration(median_s));
   double y = add_heading(page, column, Results::tr("Outage duration"), subtitle);
-  const std::optional<double> rto_s = service_objectives(snapshot).rto_s;
+  const std::optional<double> rto_s = snapshot.report().objectives_of(snapshot.service_index).rto_s;
   std::vector<double> edges(kRoundTimes_s.begin(), kRoundTimes_s.end());
   if (rto_s) add_unique(edges, *rto_s);
   std::ranges::sort(edges);

@@ -5,9 +5,9 @@
 
 #include <QCoreApplication>
 
-#include "gui/charts/result_charts.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/painted_page.hpp"
+#include "studies/report/charts/result_charts.hpp"
 
 namespace nines::gui {
 
@@ -21,6 +21,9 @@ struct PageColumn {
   double y = 0.0;
   double width = 0.0;
 };
+
+/// Capitalises English `text`, unless it starts with a name from the topology.
+QString as_sentence_start(const std::string& text, const Topology& topology);
 
 /// Adds a bar for each share, and `first_row_button` below the first one.
 double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,

@@ -11,8 +11,11 @@
 #include "gui/style/glyphs.hpp"
 #include "gui/style/style.hpp"
 #include "gui/style/theme.hpp"
+#include "topologies/layout/geometry.hpp"
 
 namespace nines::gui {
+
+inline QRectF to_qrect(const Box& box) { return {box.x, box.y, box.width, box.height}; }
 
 class PaintedPage {
  public:

@@ -10,13 +10,15 @@
 #include <QFont>
 #include <QPalette>
 
-#include "gui/style/value_kinds.hpp"
+#include "studies/report/charts/chart.hpp"
 
 namespace nines {
 enum class ComponentStatus : unsigned char;
 }
 
 namespace nines::gui {
+
+using report::SeriesColor;
 
 struct Theme {
   bool is_dark = false;

@@ -4,26 +4,6 @@
 <context>
     <name>Charts</name>
     <message>
-        <source>%1 of runs have no downtime and are not shown</source>
-        <translation>중단이 없는 실행(%1)은 표시하지 않음</translation>
-    </message>
-    <message>
-        <source>%1: differences</source>
-        <translation>%1의 차이</translation>
-    </message>
-    <message>
-        <source>Share of outages that last longer</source>
-        <translation>지속 시간별 더 긴 장애의 비율</translation>
-    </message>
-    <message>
-        <source>Yearly downtime</source>
-        <translation>연간 중단 시간 분포</translation>
-    </message>
-    <message>
-        <source>objective: %1</source>
-        <translation>목표: %1</translation>
-    </message>
-    <message>
         <source>Images (*.png *.svg *.pdf)</source>
         <translation>이미지 (*.png *.svg *.pdf)</translation>
     </message>
@@ -34,218 +14,6 @@
     <message>
         <source>cannot write the image</source>
         <translation>저장할 수 없습니다</translation>
-    </message>
-    <message>
-        <source>Downtime per year</source>
-        <translation>연간 중단 시간</translation>
-    </message>
-    <message>
-        <source>Downtime per run</source>
-        <translation>실행당 중단 시간</translation>
-    </message>
-    <message>
-        <source>Outages per year</source>
-        <translation>연간 장애 횟수</translation>
-    </message>
-    <message>
-        <source>Outages per run</source>
-        <translation>실행당 장애 횟수</translation>
-    </message>
-    <message>
-        <source>Lost writes per year</source>
-        <translation>연간 쓰기 유실</translation>
-    </message>
-    <message>
-        <source>Lost writes per run</source>
-        <translation>실행당 쓰기 유실</translation>
-    </message>
-    <message>
-        <source>Failed requests per year</source>
-        <translation>연간 요청 실패</translation>
-    </message>
-    <message>
-        <source>Failed requests per run</source>
-        <translation>실행당 요청 실패</translation>
-    </message>
-    <message>
-        <source>Convergence of the availability estimate</source>
-        <translation>실행 횟수에 따른 가용성</translation>
-    </message>
-    <message>
-        <source>runs</source>
-        <translation>실행 횟수</translation>
-    </message>
-    <message>
-        <source>downtime per year</source>
-        <translation>연간 중단 시간</translation>
-    </message>
-    <message>
-        <source>downtime per run</source>
-        <translation>실행당 중단 시간</translation>
-    </message>
-    <message>
-        <source>No run has finished yet.</source>
-        <translation>아직 끝난 실행이 없습니다.</translation>
-    </message>
-    <message>
-        <source>estimate</source>
-        <translation>추정값</translation>
-    </message>
-    <message>
-        <source>%1 after %2 runs; band: %3 confidence interval</source>
-        <translation>%2회 실행 뒤 %1, 띠는 %3 신뢰 구간</translation>
-    </message>
-    <message>
-        <source>Distribution of downtime per run</source>
-        <translation>실행당 중단 시간의 분포</translation>
-    </message>
-    <message>
-        <source>share of runs</source>
-        <translation>실행의 비율</translation>
-    </message>
-    <message>
-        <source>No downtime was observed.</source>
-        <translation>중단이 관찰되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 of runs have no downtime; 95th percentile: %2</source>
-        <translation>실행의 %1는 중단 없음, 95번째 백분위수 %2</translation>
-    </message>
-    <message>
-        <source>outage duration</source>
-        <translation>장애 지속 시간</translation>
-    </message>
-    <message>
-        <source>outages</source>
-        <translation>장애 비율</translation>
-    </message>
-    <message>
-        <source>No outage was observed.</source>
-        <translation>장애가 관찰되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 outages per year; median %2, 95th percentile %3</source>
-        <translation>연간 장애 %1회, 중앙값 %2, 95번째 백분위수 %3</translation>
-    </message>
-    <message>
-        <source>%1 outages per run; median %2, 95th percentile %3</source>
-        <translation>실행당 장애 %1회, 중앙값 %2, 95번째 백분위수 %3</translation>
-    </message>
-    <message>
-        <source>RTO</source>
-        <translation>복구 목표(RTO)</translation>
-    </message>
-    <message>
-        <source>cause</source>
-        <translation>원인</translation>
-    </message>
-    <message>
-        <source>Lost acknowledged writes</source>
-        <translation>승인된 뒤 유실된 쓰기</translation>
-    </message>
-    <message>
-        <source>writes lost per incident</source>
-        <translation>한 번에 유실된 쓰기</translation>
-    </message>
-    <message>
-        <source>share of larger losses</source>
-        <translation>이보다 큰 유실의 비율</translation>
-    </message>
-    <message>
-        <source>%1 writes per year</source>
-        <translation>연간 쓰기 %1건</translation>
-    </message>
-    <message>
-        <source>%1 writes per run</source>
-        <translation>실행당 쓰기 %1건</translation>
-    </message>
-    <message>
-        <source>No replicated group has a write workload.</source>
-        <translation>쓰기 부하가 있는 복제 그룹이 없습니다.</translation>
-    </message>
-    <message>
-        <source>No acknowledged write was lost.</source>
-        <translation>승인된 쓰기는 유실되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>never occurs</source>
-        <translation>발생하지 않음</translation>
-    </message>
-    <message>
-        <source>immediate</source>
-        <translation>즉시</translation>
-    </message>
-    <message>
-        <source>mean %1, median %2, 95th percentile %3</source>
-        <translation>평균 %1, 중앙값 %2, 95번째 백분위수 %3</translation>
-    </message>
-    <message>
-        <source>density</source>
-        <translation>밀도</translation>
-    </message>
-    <message>
-        <source>hazard rate</source>
-        <translation>위험률</translation>
-    </message>
-    <message>
-        <source>difference from %1</source>
-        <translation>%1 대비 차이</translation>
-    </message>
-    <message>
-        <source>The designs do not have this metric in common.</source>
-        <translation>설계들에 공통된 측정값이 아닙니다.</translation>
-    </message>
-    <message>
-        <source>negative means less than %1; bars are confidence intervals</source>
-        <translation>0보다 왼쪽이면 %1보다 적음. 막대는 신뢰 구간</translation>
-    </message>
-    <message>
-        <source>Downtime per year: %1</source>
-        <translation>%1의 연간 중단 시간</translation>
-    </message>
-    <message>
-        <source>Downtime per run: %1</source>
-        <translation>%1의 실행당 중단 시간</translation>
-    </message>
-    <message>
-        <source>Cost per year</source>
-        <translation>연간 비용</translation>
-    </message>
-    <message>
-        <source>Cost per run</source>
-        <translation>실행당 비용</translation>
-    </message>
-    <message>
-        <source>Cost versus downtime</source>
-        <translation>비용과 중단 시간</translation>
-    </message>
-    <message>
-        <source>the line is the Pareto front: no other design is estimated to be both cheaper and more available</source>
-        <translation>선은 파레토 경계: 시뮬레이션 결과로는 더 싸면서 가용성도 더 높은 설계가 없습니다</translation>
-    </message>
-    <message>
-        <source>%1 per year</source>
-        <translation>연간 %1</translation>
-    </message>
-    <message>
-        <source>%1 per run</source>
-        <translation>실행당 %1</translation>
-    </message>
-    <message>
-        <source>Effect of each factor on downtime</source>
-        <translation>각 요인이 중단 시간에 미치는 영향</translation>
-    </message>
-    <message>
-        <source>factors are varied one at a time from the base design</source>
-        <translation>현재 설계에서 요인을 하나씩 변경</translation>
-    </message>
-    <message>
-        <source>change in downtime per year</source>
-        <translation>연간 중단 시간의 증감</translation>
-    </message>
-    <message>
-        <source>change in downtime per run</source>
-        <translation>실행당 중단 시간의 증감</translation>
     </message>
 </context>
 <context>
@@ -1439,16 +1207,8 @@
         <translation>설계에 %1 하나를 더 추가하고 다시 실행합니다</translation>
     </message>
     <message>
-        <source>more</source>
-        <translation>그 이상</translation>
-    </message>
-    <message>
         <source>over %1</source>
         <translation>%1 초과</translation>
-    </message>
-    <message>
-        <source>objective: %1</source>
-        <translation>목표: %1</translation>
     </message>
     <message>
         <source>most years have no outage</source>
@@ -1892,36 +1652,8 @@
 <context>
     <name>Units</name>
     <message>
-        <source>y</source>
-        <translation>년</translation>
-    </message>
-    <message>
-        <source>d</source>
-        <translation>일</translation>
-    </message>
-    <message>
-        <source>h</source>
-        <translation>시간</translation>
-    </message>
-    <message>
-        <source>min</source>
-        <translation>분</translation>
-    </message>
-    <message>
-        <source>s</source>
-        <translation>초</translation>
-    </message>
-    <message>
         <source>never</source>
         <translation>없음</translation>
-    </message>
-    <message>
-        <source>µs</source>
-        <translation>µs</translation>
-    </message>
-    <message>
-        <source>ms</source>
-        <translation>ms</translation>
     </message>
     <message>
         <source>d%1 %2:%3:%4</source>
@@ -1930,19 +1662,6 @@
     <message>
         <source>day %1  %2:%3:%4</source>
         <translation>%1일차  %2:%3:%4</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <extracomment>a number and its unit</extracomment>
-        <translation>%1%2</translation>
-    </message>
-    <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
-        <source>%1 to %2</source>
-        <translation>%1~%2</translation>
     </message>
     <message>
         <source>en</source>

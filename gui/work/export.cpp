@@ -52,7 +52,8 @@ void simulate_and_export_charts(const QString& path, const QString& folder, cons
     if (result.estimates.services.size() > 1) {
       prefix += to_qstring(service.name).replace('/', '-') + "-";
     }
-    for (const Chart& chart : make_result_charts(*loaded.topology, result, s)) {
+    for (const Chart& chart :
+         report::make_result_charts(*loaded.topology, result, ui_language(), s)) {
       for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
         save_chart(chart, theme, prefix + to_qstring(chart.file_stem) + extension);
       }

@@ -11,8 +11,8 @@
 #include <QToolTip>
 #include <QWheelEvent>
 
-#include "gui/charts/study_charts.hpp"
 #include "gui/work/export.hpp"
+#include "studies/report/charts/study_charts.hpp"
 #include "tests/gui/widget_details.hpp"
 #include "tests/gui/widget_text.hpp"
 #include "tests/gui/window.hpp"
@@ -517,15 +517,15 @@ class ScriptedWindowDriver final : public MainWindowTest {
   void print_sample_study_charts() {
     ChartView view;
     const auto estimate_around = [](double x) { return Estimate{x, 0.8 * x, 1.3 * x}; };
-    view.show_chart(make_pareto_chart({{900, estimate_around(7200)},
-                                       {1500, estimate_around(600), true},
-                                       {2600, estimate_around(0), true, true}},
-                                      "EUR", {}));
+    view.show_chart(report::make_pareto_chart({{900, estimate_around(7200)},
+                                               {1500, estimate_around(600), true},
+                                               {2600, estimate_around(0), true, true}},
+                                              "EUR", {}, ui_language()));
     output_lines_ += describe_widget(view);
-    view.show_chart(make_tornado_chart(
+    view.show_chart(report::make_tornado_chart(
         {{"repair", {"1h", estimate_around(-2e-5)}, {"16h", estimate_around(9e-5)}},
          {"price", {"low", estimate_around(0)}, {"high", estimate_around(1e-6)}}},
-        {}));
+        {}, ui_language()));
     output_lines_ += describe_widget(view);
   }
 

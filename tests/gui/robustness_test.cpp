@@ -157,16 +157,6 @@ TEST(Formatting, DurationsUseAtMostTwoUnits) {
   EXPECT_EQ(formatted(-90), "−1 min 30 s");
 }
 
-TEST(Formatting, PercentagesNearOneHundredKeepEnoughDigits) {
-  EXPECT_EQ(format_percent(0.999712).toStdString(), "99.97120 %");
-  EXPECT_EQ(format_percent(Estimate{0.999712, 0.999691, 0.999733}).toStdString(),
-            "99.9712 % ± 0.0021");
-  EXPECT_EQ(format_percent(Estimate{0.9999996, 0.999997, 1.0}).toStdString(),
-            "99.99996 % (99.99970 to 100.00000)");
-  EXPECT_EQ(format_number(-8.06).toStdString(), "−8.06");
-  EXPECT_EQ(format_number(1234567).toStdString(), "1,234,567");
-}
-
 TEST(ChartOutput, SavesPngSvgPdfAndCsv) {
   QTemporaryDir folder;
   LoadResult loaded = load_topology_file(library_topology_path("web-shop"));
@@ -174,7 +164,8 @@ TEST(ChartOutput, SavesPngSvgPdfAndCsv) {
   campaign.runs = 640;
   campaign.charted_service_count = SIZE_MAX;
   const CampaignResult result = simulate(*loaded.topology, campaign);
-  const std::vector<Chart> charts = make_result_charts(*loaded.topology, result, 0);
+  const std::vector<Chart> charts =
+      report::make_result_charts(*loaded.topology, result, report::Language::english, 0);
   for (const Chart& chart : charts) {
     for (const char* extension : {"png", "svg", "pdf", "csv"}) {
       const QString path =
@@ -210,8 +201,10 @@ TEST(ChartOutput, ScalesTheObjectiveLineToTheRunLength) {
   campaign.horizon_s = 10 * 86400.0;
   campaign.charted_service_count = SIZE_MAX;
   const CampaignResult result = simulate(*loaded.topology, campaign);
-  for (const Chart& chart : {make_convergence_chart(result, 0),
-                             make_downtime_histogram_chart(*loaded.topology, result, 0)}) {
+  const report::RunReportData data{*loaded.topology, campaign, result.outcome, result.estimates};
+  for (const Chart& chart :
+       {make_convergence_chart(data, report::Language::english, 0, result.convergence[0]),
+        make_downtime_histogram_chart(data, report::Language::english, 0)}) {
     ASSERT_EQ(chart.reference_lines.size(), 1U) << chart.file_stem;
     EXPECT_NEAR(chart.reference_lines[0].axis_value, 0.1 * 86400.0, 1e-6) << chart.file_stem;
   }
@@ -227,7 +220,8 @@ TEST(ChartOutput, RepeatedSimulationGivesAnIdenticalImage) {
     campaign.charted_service_count = SIZE_MAX;
     const CampaignResult result = simulate(*loaded.topology, campaign);
     const QString path = folder.path() + "/a.png";
-    save_chart(make_breakdown_chart(*loaded.topology, result, 0, report::Breakdown::trigger),
+    save_chart(make_breakdown_chart({*loaded.topology, campaign, result.outcome, result.estimates},
+                                    report::Language::english, 0, report::Breakdown::trigger),
                light_theme(), path);
     image = read_file_bytes(path);
   }

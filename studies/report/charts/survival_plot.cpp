@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 
 #include <fmt/format.h>
 
+#include "studies/report/charts/axis.hpp"
 #include "studies/report/format/markup.hpp"
 
 namespace nines::report {
@@ -30,13 +30,6 @@ std::string plot_line_svg(const std::string& path_data, const char* colour,
                           const char* attributes) {
   return svg_path(path_data, fmt::format(R"(fill="none" stroke="{}" {})", colour, attributes)) +
          "\n";
-}
-
-/// Returns about a fifth of `axis_length`, rounded to 1, 2 or 5 times a power of ten.
-double tick_spacing(double axis_length) {
-  const double rough = axis_length / 5.0;
-  const double power = std::pow(10.0, std::floor(std::log10(rough)));
-  return power * (rough < 1.5 * power ? 1 : rough < 3.5 * power ? 2 : rough < 7.5 * power ? 5 : 10);
 }
 
 }  // namespace
@@ -66,8 +59,7 @@ std::string render_survival_plot(const std::vector<FittedSurvivalCurve>& curves)
                  R"(stroke="#dee2e6")") +
         plot_label_svg({kPlotMarginLeft - 8, y(i / 4.0) + 4}, fmt::format("{} %", 25 * i), "end");
   }
-  const double tick_step = tick_spacing(max_time_s / unit_s);
-  for (double t = 0; t * unit_s <= max_time_s; t += tick_step) {
+  for (const double t : round_ticks(DisplayUnit::number, 0.0, max_time_s / unit_s, 8)) {
     out += plot_label_svg({x(t * unit_s), kPlotHeight - kPlotMarginBottom + 18},
                           fmt::format("{:g}", t), "middle");
   }

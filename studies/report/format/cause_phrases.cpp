@@ -1,5 +1,9 @@
 #include "studies/report/format/cause_phrases.hpp"
 
+#include <algorithm>
+
+#include "studies/report/format/text.hpp"
+
 namespace nines::report {
 
 std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
@@ -93,6 +97,15 @@ std::string built_in_category_text(const Localiser& i18n, const CauseCategory& c
   if (kind == BuiltInCategory::human_error) return i18n("human error", "작업 실수");
   if (kind == BuiltInCategory::maintenance) return i18n("maintenance", "계획된 작업");
   return kind == BuiltInCategory::experiments ? i18n("experiments", "실험") : "";
+}
+
+std::string capitalise_unless_element_name(const std::string& text, const Topology& topology,
+                                           Language language) {
+  const std::string first_word = text.substr(0, text.find_first_of(" ,:("));
+  const auto is_named = [&](const auto& entry) { return entry.declared_name() == first_word; };
+  const bool is_name = std::ranges::any_of(topology.components, is_named) ||
+                       std::ranges::any_of(topology.groups, is_named);
+  return is_name || language == Language::korean ? text : capitalise(text);
 }
 
 }  // namespace nines::report

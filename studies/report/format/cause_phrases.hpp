@@ -6,6 +6,7 @@
 #include "models/compiled/cause.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "topologies/document/topology.hpp"
 
 namespace nines::report {
 
@@ -25,5 +26,9 @@ enum class BuiltInCategory : unsigned char {
 BuiltInCategory built_in_category(const CauseCategory& category);
 /// Returns "maintenance" or "human error", or "" for a category that the user has named.
 std::string built_in_category_text(const Localiser& i18n, const CauseCategory& category);
+
+/// Capitalises English `text`, unless its first word names a component or a group.
+std::string capitalise_unless_element_name(const std::string& text, const Topology& topology,
+                                           Language language);
 
 }  // namespace nines::report

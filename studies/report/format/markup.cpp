@@ -1,8 +1,11 @@
 #include "studies/report/format/markup.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::report {
 
@@ -16,6 +19,21 @@ std::string escape_html(std::string_view text) {
                       : std::string(1, c);
   }
   return out;
+}
+
+std::string html_tag(const char* name, const std::string& content, const std::string& css_class) {
+  return fmt::format("<{0}{2}>{1}</{0}>", name, content,
+                     css_class.empty() ? "" : " class=\"" + css_class + "\"");
+}
+
+double displayed_width(const std::string& html) {
+  std::string text;
+  for (std::size_t i = 0; i < html.size(); ++i) {
+    if (html[i] != '<') text += html[i];
+    if (html[i] == '<' || html[i] == '&')
+      i = std::min(html.size(), html.find(html[i] == '<' ? '>' : ';', i));
+  }
+  return static_cast<double>(display_width(text));
 }
 
 std::string svg_text(Point at, std::string_view html, std::string_view attributes) {

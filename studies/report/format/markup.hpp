@@ -10,6 +10,11 @@
 namespace nines::report {
 
 std::string escape_html(std::string_view text);
+/// Returns an HTML element, such as "<b>content</b>". `content` is not escaped.
+std::string html_tag(const char* name, const std::string& content,
+                     const std::string& css_class = "");
+/// Returns the width of `html` as it is displayed, in Latin characters. A Hangul syllable is two.
+double displayed_width(const std::string& html);
 
 /// Returns a text element whose baseline starts at `at`. `html` must already be escaped.
 std::string svg_text(Point at, std::string_view html, std::string_view attributes = {});

@@ -103,6 +103,8 @@ std::string format_availability_digits(double unavailability);
 /// Returns the width in terminal columns, ignoring ANSI escapes.
 std::size_t display_width(const std::string& text);
 std::size_t character_count(const std::string& text);
+std::string capitalise(std::string text);
+std::string with_non_breaking_spaces(const std::string& text);
 std::string pad_right(const std::string& text, std::size_t width);
 /// Returns `text` if it has at most `width` characters, else a prefix and an ellipsis.
 std::string truncate_text(const std::string& text, std::size_t width);

@@ -6,7 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/report/purchase/chart_elements.hpp"
+#include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
@@ -45,159 +45,100 @@ std::string panel_title_svg(const PurchaseReportFormatter& p, const CandidateDes
                                                 &design == p.best_design() ? "pick" : "");
 }
 
-/// A scatter plot of designs, with spending on the x axis and downtime on the y axis.
-class SpendingVsDowntimePlot {
- public:
-  static constexpr Box kPlotArea{44, 18, 232, 124};
+/// Returns the axes for a scatter plot of `designs`: spending on x, and downtime on y.
+Chart spending_and_downtime_axes(const PurchaseReportFormatter& p,
+                                 const std::vector<const CandidateDesign*>& designs) {
+  double lowest = HUGE_VAL;
+  double highest = 0.0;
+  double max_downtime_s = 1.0;
+  bool has_residual_value = false;
+  for (const CandidateDesign* const d : designs) {
+    has_residual_value = has_residual_value || d->costs.residual_value >= 0.5;
+    lowest = std::min(lowest, d->costs.spending_excluding_losses());
+    highest = std::max(highest, d->costs.spending_excluding_losses());
+    max_downtime_s = std::max(max_downtime_s, 1.15 * d->downtime_per_year_s.value);
+  }
+  Chart chart;
+  if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
+    if (*budget_s > 0) max_downtime_s = 2 * *budget_s;
+    chart.reference_lines.push_back(
+        {p.i18n("allowed: {}", "허용: {}", p.exact_duration(*budget_s)), *budget_s});
+  }
+  const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
+  const double margin = 0.5 * (1.2 * spread - (highest - lowest));
+  chart.x = {
+      .title = p.i18n("{} spent over {}", "{1} 동안의 지출({0})", p.purchase.currency,
+                      p.lifetime_text()) +
+               (has_residual_value ? p.i18n(", less residual value", ", 잔존 가치 차감") : ""),
+      .min = std::max(0.0, lowest - margin),
+      .max = highest + margin};
+  chart.y = {.title = p.downtime_label(),
+             .unit = DisplayUnit::duration,
+             .min = 0.0,
+             .max = max_downtime_s};
+  return chart;
+}
 
-  SpendingVsDowntimePlot(const PurchaseReportFormatter& p,
-                         const std::vector<const CandidateDesign*>& designs)
-      : formatter_(p) {
-    double lowest = HUGE_VAL;
-    double highest = 0.0;
-    for (const CandidateDesign* const d : designs) {
-      has_residual_value_ = has_residual_value_ || d->costs.residual_value >= 0.5;
-      lowest = std::min(lowest, d->costs.spending_excluding_losses());
-      highest = std::max(highest, d->costs.spending_excluding_losses());
-      max_downtime_s_ = std::max(max_downtime_s_, 1.15 * d->downtime_per_year_s.value);
-    }
-    if (p.purchase.yearly_downtime_budget_s.value_or(0.0) > 0)
-      max_downtime_s_ = 2 * p.purchase.yearly_downtime_budget_s.value_or(0.0);
-    const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
-    spending_tick_step_ = round_up_tick_step(
-        1.2 * spread * (chart_text_width(format_money(highest)) + 12) / kPlotArea.width);
-    const double margin = 0.5 * (1.2 * spread - (highest - lowest));
-    min_spending_ = std::max(0.0, lowest - margin);
-    max_spending_ = highest + margin;
-  }
+/// Draws a design as a dot or, if its downtime is off the scale, as a triangle on the top edge.
+std::string design_marker_svg(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                              Point at, double max_downtime_s) {
+  const bool is_chosen = &design == p.best_design() && p.has_conclusive_choice();
+  const char* const colour = is_chosen ? kChosenColour
+                             : design.compliance == ObjectiveCompliance::misses
+                                 ? kMissedObjectiveColour
+                                 : kOtherColour;
+  if (design.downtime_per_year_s.value <= max_downtime_s)
+    return svg_circle(at, is_chosen ? 5 : 3.4, svg_fill_attribute(colour));
+  return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4),
+                  svg_fill_attribute(colour));
+}
 
-  std::string draw_axes() {
-    const Localiser& i18n = formatter_.i18n;
-    const double bottom = y_of(0);
-    std::string out;
-    std::string budget_label;
-    if (const std::optional<double> budget_s = formatter_.purchase.yearly_downtime_budget_s) {
-      const double y = y_of(*budget_s);
-      const std::string text =
-          i18n("allowed: {}", "허용: {}", formatter_.exact_duration(*budget_s));
-      out += svg_rect({kPlotArea.x, kPlotArea.y, kPlotArea.width, y - kPlotArea.y},
-                      svg_fill_attribute("#f7e6de")) +
-             svg_rect({kPlotArea.x, y - 0.6, kPlotArea.width, 1.2},
-                      svg_fill_attribute(kMissedObjectiveColour));
-      budget_label =
-          chart_label_svg({kPlotArea.x + kPlotArea.width - 3, y - 4}, text, "end", "miss");
-      occupied_boxes_.push_back({kPlotArea.x + kPlotArea.width - chart_text_width(text), y - 14,
-                                 chart_text_width(text), 15});
-    }
-    const double step_s = round_up_duration_step_s(max_downtime_s_ / 3);
-    for (int i = 0; i * step_s <= max_downtime_s_; ++i) {
-      const double y = y_of(i * step_s);
-      out += svg_rect({kPlotArea.x, y, kPlotArea.width, i == 0 ? 0.9 : 0.4},
-                      svg_fill_attribute(i == 0 ? "#1b2228" : "#cdd4d9")) +
-             chart_label_svg({kPlotArea.x - 4, y + 3.5},
-                             i == 0 ? "0" : formatter_.exact_duration(i * step_s), "end", "soft");
-    }
-    for (auto i = std::llround(std::ceil(min_spending_ / spending_tick_step_));
-         static_cast<double>(i) * spending_tick_step_ <= max_spending_; ++i) {
-      const double amount = static_cast<double>(i) * spending_tick_step_;
-      out += svg_rect({x_of(amount), bottom, 0.6, 4}, svg_fill_attribute("#1b2228")) +
-             chart_label_svg({x_of(amount), bottom + 14}, format_money(amount), "middle", "soft");
-    }
-    return out + budget_label +
-           chart_label_svg({kPlotArea.x, 9}, formatter_.downtime_label(), "start", "soft") +
-           chart_label_svg(
-               {kPlotArea.x + kPlotArea.width, bottom + 27},
-               i18n("{} spent over {}", "{1} 동안의 지출({0})",
-                    escape_html(formatter_.purchase.currency), formatter_.lifetime_text()) +
-                   (has_residual_value_ ? i18n(", less residual value", ", 잔존 가치 차감") : ""),
-               "end", "soft");
-  }
+/// Draws the design's name near its marker, if there is room.
+std::string design_label_svg(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                             Point at, double max_downtime_s, LabelPlacer& placer) {
+  const bool is_best = &design == p.best_design();
+  const bool is_runner_up = &design == p.design_at(p.purchase.runner_up_index);
+  std::string text = design_label_html(p, design, 170);
+  const std::string role = p.i18n("runner-up", "차선책");
+  if (is_runner_up && p.has_conclusive_choice() && text != role) text = role + ": " + text;
+  if (design.downtime_per_year_s.value > max_downtime_s)
+    text += ": " + p.rounded_duration_text(design.downtime_per_year_s.value);
+  const auto placement = placer.place(
+      at, chart_text_width(text) * (is_best ? 1.06 : 1.0), 12,
+      is_best || is_runner_up ? LabelPlacer::Priority::essential : LabelPlacer::Priority::normal);
+  if (!placement) return {};
+  const auto& [box, leader_line] = *placement;
+  return (leader_line ? svg_rect(*leader_line, svg_fill_attribute(kOtherColour)) : "") +
+         chart_label_svg({box.centre().x, box.y + 9.5}, text, "middle", is_best ? "pick" : "");
+}
 
-  /// Draws a design as a dot or, if its downtime is off the scale, as a triangle on the top edge.
-  std::string draw_marker(const CandidateDesign& design) {
-    const Point at = point_of(design);
-    const bool is_chosen =
-        &design == formatter_.best_design() && formatter_.has_conclusive_choice();
-    const char* const colour = is_chosen ? kChosenColour
-                               : design.compliance == ObjectiveCompliance::misses
-                                   ? kMissedObjectiveColour
-                                   : kOtherColour;
-    occupied_boxes_.push_back({at.x - 3, at.y - 3, 6, 6});
-    if (design.downtime_per_year_s.value <= max_downtime_s_)
-      return svg_circle(at, is_chosen ? 5 : 3.4, svg_fill_attribute(colour));
-    return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4),
-                    svg_fill_attribute(colour));
+std::string spending_vs_downtime_svg(const PurchaseReportFormatter& p,
+                                     const std::vector<const CandidateDesign*>& designs) {
+  constexpr Box kArea{44, 18, 232, 124};
+  const Chart chart = spending_and_downtime_axes(p, designs);
+  const Plot plot = lay_out_svg_plot(chart, kArea, p.i18n);
+  const auto point_of = [&](const CandidateDesign* d) {
+    return plot.point(d->costs.spending_excluding_losses(), d->downtime_per_year_s.value);
+  };
+  LabelPlacer placer({kArea.x, 11, kChartWidth + 1 - kArea.x, kArea.bottom() - 11}, 6.5,
+                     LabelPlacer::Preference::above);
+  std::string svg;
+  for (const Box& line : plot.reference_lines) {
+    svg +=
+        svg_rect({kArea.x, kArea.y, kArea.width, line.y - kArea.y}, svg_fill_attribute("#f7e6de"));
+    const double width = chart_text_width(chart.reference_lines.front().name);
+    placer.reserve({kArea.right() - width, line.y - 14, width, 15});
   }
-
-  /// Draws the design's name next to its marker. If there is no room, the best design and the
-  /// runner-up get a label further away, on a leader line; other designs get none.
-  std::string draw_label(const CandidateDesign& design) {
-    const Point at = point_of(design);
-    const bool is_best = &design == formatter_.best_design();
-    const bool is_runner_up = &design == formatter_.design_at(formatter_.purchase.runner_up_index);
-    std::string text = design_label_html(formatter_, design, 170);
-    const std::string role = formatter_.i18n("runner-up", "차선책");
-    if (is_runner_up && formatter_.has_conclusive_choice() && text != role)
-      text = role + ": " + text;
-    if (design.downtime_per_year_s.value > max_downtime_s_)
-      text += ": " + formatter_.rounded_duration_text(design.downtime_per_year_s.value);
-    const double width = chart_text_width(text) * (is_best ? 1.06 : 1.0);
-    const double centred_x =
-        std::clamp(at.x - width / 2, kPlotArea.x, std::max(kPlotArea.x, kChartWidth - width));
-    std::vector<Point> corners{{centred_x, at.y - 18},
-                               {centred_x, at.y + 6},
-                               {at.x + 7, at.y - 6},
-                               {at.x - 7 - width, at.y - 6}};
-    const std::size_t adjacent_corners = corners.size();
-    for (int step = 1; step <= (is_best || is_runner_up ? 10 : 1); ++step) {
-      corners.push_back({centred_x, at.y - 18 - 13 * step});
-      corners.push_back({centred_x, at.y + 6 + 13 * step});
-    }
-    for (std::size_t i = 0; i < corners.size(); ++i) {
-      const Box box{corners[i].x, corners[i].y, width, 12};
-      if (!is_free(box)) continue;
-      std::string leader;
-      if (i >= adjacent_corners) {
-        const double top = box.y < at.y ? box.bottom() : at.y + 5;
-        const Box line{at.x - 0.25, top, 0.5, (box.y < at.y ? at.y - 5 : box.y) - top};
-        if (!is_best && !is_runner_up && overlaps_occupied(line)) continue;
-        occupied_boxes_.push_back(line);
-        leader = svg_rect(line, svg_fill_attribute(kOtherColour));
-      }
-      occupied_boxes_.push_back(box);
-      return leader + chart_label_svg({box.x + width / 2, box.y + 9.5}, text, "middle",
-                                      is_best ? "pick" : "");
-    }
-    return {};
+  svg += plot_svg(plot, chart);
+  // The best design is the first in the list, and must be on top.
+  for (auto design = designs.rbegin(); design != designs.rend(); ++design) {
+    svg += design_marker_svg(p, **design, point_of(*design), *chart.y.max);
+    placer.add_mark(point_of(*design));
   }
-
- private:
-  bool overlaps_occupied(const Box& box) const {
-    return std::ranges::any_of(occupied_boxes_, [&](const Box& b) { return b.overlaps(box); });
-  }
-  bool is_free(const Box& box) const {
-    return box.x >= kPlotArea.x && box.right() <= kChartWidth + 1 && box.y >= 11 &&
-           box.bottom() <= y_of(0) && !overlaps_occupied(box);
-  }
-  double x_of(double spending) const {
-    return kPlotArea.x +
-           kPlotArea.width * (spending - min_spending_) / (max_spending_ - min_spending_);
-  }
-  double y_of(double downtime_s) const {
-    return kPlotArea.y + kPlotArea.height * (1 - std::min(1.0, downtime_s / max_downtime_s_));
-  }
-  Point point_of(const CandidateDesign& d) const {
-    return {x_of(d.costs.spending_excluding_losses()), y_of(d.downtime_per_year_s.value)};
-  }
-
-  const PurchaseReportFormatter& formatter_;
-  bool has_residual_value_ = false;
-  double max_downtime_s_ = 1.0;
-  double min_spending_ = 0.0;
-  double max_spending_ = 1.0;
-  double spending_tick_step_ = 1.0;
-  std::vector<Box> occupied_boxes_;
-};
+  for (const CandidateDesign* const design : designs)
+    svg += design_label_svg(p, *design, point_of(design), *chart.y.max, placer);
+  return svg;
+}
 
 double year_cost(const YearForecast& year) { return year.spending + year.monetary_losses; }
 
@@ -258,6 +199,32 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
 
 }  // namespace
 
+PageBlock chart_block(const std::string& title, const std::string& note, double height,
+                      const std::string& shapes) {
+  const std::string svg =
+      fmt::format(R"(<svg class="chart" viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
+                  kChartWidth, height, title, shapes);
+  const double caption_mm = 9.0 + 3.6 * std::ceil(displayed_width(note) / 52);
+  return {html_tag("figure", html_tag("figcaption", title + html_tag("small", note)) + svg),
+          caption_mm + 75.0 * height / kChartWidth};
+}
+
+PageBlock share_bars_chart(const Localiser& i18n, const std::string& title, const std::string& note,
+                           const std::vector<LabelledDowntimeCause>& shares) {
+  if (shares.empty()) return {};
+  std::string shapes;
+  double y = 0.0;
+  for (const auto& [label, share] : shares) {
+    const double width = 240 * share.value;
+    shapes += chart_label_svg({0, y + 10}, chart_text_within(label, kChartWidth)) +
+              svg_rect({0, y + 14, width, 8}, svg_fill_attribute(kOtherColour)) +
+              chart_label_svg({width + 4, y + 22}, escape_html(i18n.rounded_percent(share.value)),
+                              "start", "bold");
+    y += 27;
+  }
+  return chart_block(title, note, y, shapes);
+}
+
 PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
   const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
   std::vector<const CandidateDesign*> designs;
@@ -273,18 +240,12 @@ PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
                       std::fabs(d->costs.spending_excluding_losses() -
                                 p.best_design()->costs.spending_excluding_losses()));
   });
-  SpendingVsDowntimePlot plot(p, designs);
-  std::string shapes = plot.draw_axes();
-  for (const CandidateDesign* const design : designs)
-    shapes += design == p.best_design() ? "" : plot.draw_marker(*design);
-  shapes += plot.draw_marker(*p.best_design());  // drawn last, so that it is on top
-  for (const CandidateDesign* const design : designs) shapes += plot.draw_label(*design);
   const std::size_t design_count = p.purchase.designs.size();
   return chart_block(p.i18n("Cost and downtime", "비용과 중단 시간"),
                      designs.size() < design_count ? p.i18n("{} of {} designs", "{1}개 안 중 {0}개",
                                                             designs.size(), design_count)
                                                    : "",
-                     172, shapes);
+                     172, spending_vs_downtime_svg(p, designs));
 }
 
 PageBlock yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {

@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
+#include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "topologies/document/readable_name.hpp"
@@ -22,32 +23,6 @@ bool has_any_price(const std::vector<double>& prices) {
 }
 
 }  // namespace
-
-std::string capitalise(std::string text) {
-  if (!text.empty() && text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 32);
-  return text;
-}
-
-std::string with_non_breaking_spaces(const std::string& text) {
-  std::string out;
-  for (const char c : text) out += c == ' ' ? "\u00a0" : std::string(1, c);
-  return out;
-}
-
-std::string html_tag(const char* name, const std::string& content, const std::string& css_class) {
-  return fmt::format("<{0}{2}>{1}</{0}>", name, content,
-                     css_class.empty() ? "" : " class=\"" + css_class + "\"");
-}
-
-double displayed_width(const std::string& html) {
-  std::string text;
-  for (std::size_t i = 0; i < html.size(); ++i) {
-    if (html[i] != '<') text += html[i];
-    if (html[i] == '<' || html[i] == '&')
-      i = std::min(html.size(), html.find(html[i] == '<' ? '>' : ';', i));
-  }
-  return static_cast<double>(display_width(text));
-}
 
 std::string format_significant(double value, int digits) {
   if (!(value > 0) || std::isinf(value)) return format_number(std::max(0.0, value));
@@ -337,13 +312,7 @@ std::string PurchaseReportFormatter::component_name(const std::string& name) con
 std::string PurchaseReportFormatter::as_sentence_start(const std::string& html) const {
   if (language == Language::korean) return html;
   if (best_design() == nullptr) return capitalise(html);
-  const Topology& topology = *best_design()->compiled->topology;
-  const std::string word = html.substr(0, html.find_first_of(" ,("));
-  const auto is_named = [&](const auto& entry) { return entry.declared_name() == word; };
-  return std::ranges::any_of(topology.components, is_named) ||
-                 std::ranges::any_of(topology.groups, is_named)
-             ? html
-             : capitalise(html);
+  return capitalise_unless_element_name(html, *best_design()->compiled->topology, language);
 }
 
 std::string PurchaseReportFormatter::sensitivity_outcome_text(const SensitivityTrial& trial) const {

@@ -8,22 +8,16 @@
 #include "studies/purchase/purchase.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/markup.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::report::purchase {
 
 inline constexpr const char* kServiceHoursMeasure = "availability_in_service_hours";
 
-std::string capitalise(std::string text);
 /// True if the confidence interval is too wide (over 60 % of the value) to show a single number.
 inline bool has_wide_interval(const Estimate& e) {
   return e.high - std::max(0.0, e.low) > 0.6 * e.value;
 }
-std::string with_non_breaking_spaces(const std::string& text);
-/// Returns an HTML element, such as "<b>content</b>". `content` is not escaped.
-std::string html_tag(const char* name, const std::string& content,
-                     const std::string& css_class = "");
-/// Returns the width of `html` as it is displayed, in Latin characters. A Hangul syllable is two.
-double displayed_width(const std::string& html);
 /// Formats a value to `digits` significant digits, with thousands separators.
 std::string format_significant(double value, int digits);
 

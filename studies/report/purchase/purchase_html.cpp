@@ -256,9 +256,9 @@ std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
     sheets += appendix_sheet_html(p, assumptions_html(p));
     if (!p.is_single_design()) page.remaining_charts_html += downtime_by_cause_chart(p).html;
   }
-  sheets += appendix_sheet_html(
-      p, all_designs_html(p) + purchase::html_tag("div", page.remaining_charts_html, "charts") +
-             methodology_html(p, plan_method_rows(p), command));
+  sheets += appendix_sheet_html(p, all_designs_html(p) +
+                                       html_tag("div", page.remaining_charts_html, "charts") +
+                                       methodology_html(p, plan_method_rows(p), command));
   return document_html(p, sheets);
 }
 

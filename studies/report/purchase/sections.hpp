@@ -99,6 +99,12 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
     const PurchaseReportFormatter& p);
 
 // Defined in charts.cpp.
+/// Returns a figure with a caption. `height` is in the units of the SVG.
+PageBlock chart_block(const std::string& title, const std::string& note, double height,
+                      const std::string& shapes);
+/// Returns a chart with a labelled bar for each share; an empty block if there are none.
+PageBlock share_bars_chart(const Localiser& i18n, const std::string& title, const std::string& note,
+                           const std::vector<LabelledDowntimeCause>& shares);
 PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p);
 PageBlock yearly_downtime_odds_chart(const PurchaseReportFormatter& p);
 PageBlock cost_by_year_chart(const PurchaseReportFormatter& p);

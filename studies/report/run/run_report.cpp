@@ -5,20 +5,23 @@
 #include <cmath>
 #include <utility>
 
+#include "engine/base/lists.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
+#include "studies/report/charts/result_charts.hpp"
+#include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
 #include "studies/report/purchase/sections.hpp"
-#include "studies/report/run/run_charts.hpp"
+#include "topologies/document/readable_name.hpp"
 
 namespace nines::report {
 namespace {
 
-using purchase::html_tag;
 using purchase::PurchaseReportFormatter;
 
 constexpr std::uint64_t kMinRunsForYearForecast = 256;
 constexpr std::size_t kMaxServiceRows = 500;
+constexpr std::size_t kMaxLostWriteCharts = 4;
 
 bool has_page_for_approval(const RunReportData& report) {
   return report.campaign.horizon_s >= kYear_s - 1.0 &&
@@ -162,6 +165,56 @@ std::string diagram_html(const PurchaseReportFormatter& p, const RunReportData& 
                   html_tag("h2", p.i18n("Where the downtime comes from", "중단 시간이 생기는 곳")) +
                       html_tag("figure", svg, "wide"),
                   "whole");
+}
+
+std::vector<Chart> distribution_charts(const PurchaseReportFormatter& p,
+                                       const RunReportContent& content, std::size_t service) {
+  const RunReportData& report = content.report;
+  std::vector<Chart> charts{make_downtime_histogram_chart(report, p.language, service),
+                            make_outage_duration_chart(report, p.language, service)};
+  // The history may cover only the first service.
+  if (service >= content.convergence.size()) service = 0;
+  if (!content.convergence.empty() && content.convergence[service].size() > 1) {
+    Chart chart = make_convergence_chart(report, p.language, service, content.convergence[service]);
+    chart.subtitle.insert(0, report.estimates.services[service].name + ": ");
+    if (chart.y.max) charts.push_back(std::move(chart));  // else no run had downtime
+  }
+  std::vector<std::string> group_names;
+  for (const CompiledGroup& group : p.best_design()->compiled->system->groups)
+    group_names.push_back(group.name);
+  // The report must read in grey, so each group gets a chart instead of a colour.
+  Chart losses = make_lost_writes_chart(report, p.language, group_names);
+  const std::vector<LineSeries> lines = std::move(losses.lines);
+  for (const LineSeries& line : first_n(lines, kMaxLostWriteCharts)) {
+    losses.lines = {line};
+    losses.subtitle = readable_name(report.topology, line.name);
+    charts.push_back(losses);
+  }
+  return charts;
+}
+
+/// Returns a figure for each chart that has data.
+std::string run_charts_html(const PurchaseReportFormatter& p, const RunReportContent& content) {
+  constexpr Box kArea{52, 18, 220, 90};
+  const std::size_t service = reported_service_index(p.purchase, content.report.estimates);
+  std::string html;
+  for (const Chart& chart : distribution_charts(p, content, service)) {
+    if (chart.empty()) continue;
+    html += purchase::chart_block(escape_html(chart.title), escape_html(chart.subtitle),
+                                  kArea.bottom() + kAxisHeight,
+                                  plot_svg(lay_out_svg_plot(chart, kArea, p.i18n), chart))
+                .html;
+  }
+  for (const Breakdown kind :
+       {Breakdown::trigger, Breakdown::category, Breakdown::incident_phase}) {
+    const DowntimeBreakdown breakdown =
+        downtime_breakdown(content.report, p.language, service, kind, kMaxChartedCauses);
+    if (kind == Breakdown::category && breakdown.shares.size() < 2) continue;
+    html += purchase::share_bars_chart(p.i18n, escape_html(breakdown.title),
+                                       escape_html(breakdown.subtitle), breakdown.shares)
+                .html;
+  }
+  return html;
 }
 
 std::string run_method_html(const PurchaseReportFormatter& p, const RunReportContent& content) {

@@ -142,7 +142,7 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
   std::string text = i18n("last {} on average", "평균 {}", i18n.rough_duration(mean_s));
   const double p95_downtime_s = s.downtime_quantiles_s.p95.value;
   if (!(p95_downtime_s > 0) ||
-      !(context.has_one_year_runs() || context.estimates.rate_basis.is_per_run))
+      !(context.report.has_one_year_runs() || context.estimates.rate_basis.is_per_run))
     return text;
   // A bad year with less downtime than one average outage would look like a contradiction.
   const double median_s = s.outage_duration_quantiles_s.value_or(Quantiles{}).p50.value;
@@ -151,12 +151,13 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
                 "보통 {}; 드물고 긴 장애 때문에 평균은 {}", i18n.rough_duration(median_s),
                 i18n.rough_duration(mean_s));
   }
-  return text + (context.has_one_year_runs() ? i18n("; one year in 20 has more than {} of downtime",
-                                                    "; 20년 중 1년은 중단 시간이 {} 초과",
-                                                    i18n.rough_duration(p95_downtime_s))
-                                             : i18n("; one run in 20 has more than {} of downtime",
-                                                    "; 실행 20회 중 1회는 중단 시간이 {} 초과",
-                                                    i18n.rough_duration(p95_downtime_s)));
+  return text +
+         (context.report.has_one_year_runs()
+              ? i18n("; one year in 20 has more than {} of downtime",
+                     "; 20년 중 1년은 중단 시간이 {} 초과", i18n.rough_duration(p95_downtime_s))
+              : i18n("; one run in 20 has more than {} of downtime",
+                     "; 실행 20회 중 1회는 중단 시간이 {} 초과",
+                     i18n.rough_duration(p95_downtime_s)));
 }
 
 /// Returns the lines on the requests, availability and downtime of a service. A text may be empty.

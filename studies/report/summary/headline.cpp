@@ -38,7 +38,7 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
   }
   const std::uint64_t runs = context.report.outcome.summary.runs;
   if (s.no_downtime_seen) {
-    return context.has_one_year_runs()
+    return context.report.has_one_year_runs()
                ? i18n("The {} had no outage in {}.",
                       "{0}는 {2}년 동안 한 번도 중단되지 않았습니다.", name,
                       format_count(runs, "year"), format_integer(runs))

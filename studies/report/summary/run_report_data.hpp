@@ -1,6 +1,8 @@
 // The result of a run with its inputs, from which its summary, charts and reports are made.
 #pragma once
 
+#include <cmath>
+
 #include "studies/estimate/objectives.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/text.hpp"
@@ -17,6 +19,13 @@ struct RunReportData {
   const ExactSolution* exact_solution = nullptr;        ///< null without `--check-exact`
   const InputUncertainty* input_uncertainty = nullptr;  ///< null without `--input-uncertainty`
   double required_pass_fraction = kDefaultRequiredShareOfRuns;
+
+  bool has_one_year_runs() const { return std::fabs(campaign.horizon_s - kYear_s) < 1.0; }
+  /// Takes an index into `Estimates::services`. A request class has the objectives of its service.
+  ServiceObjectives objectives_of(std::size_t service) const {
+    const std::size_t parent = estimates.services[service].parent_service_index.value_or(service);
+    return campaign.measure_options.objectives.for_service(estimates.services[parent].name);
+  }
 };
 
 }  // namespace nines::report

@@ -19,7 +19,7 @@ std::string describe_runs(const SummaryContext& context) {
   const std::uint64_t runs = report.outcome.summary.runs;
   const Localiser& i18n = context.i18n;
   const std::string plain_runs =
-      context.has_one_year_runs()
+      context.report.has_one_year_runs()
           ? i18n("{}", "{1}년 시뮬레이션", format_count(runs, "simulated year"),
                  format_integer(runs))
           : i18n("{0} of {1}", "{3} 실행 {2}회", format_count(runs, "run"),

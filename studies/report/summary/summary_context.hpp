@@ -23,7 +23,6 @@ struct SummaryContext {
     return failed_requests_exceed_downtime(s) ||
            (is_import() && failed_request_share(s).value_or(Estimate{}).value > 0);
   }
-  bool has_one_year_runs() const { return std::fabs(report.campaign.horizon_s - kYear_s) < 1.0; }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
   std::string with_per_year_or_run_suffix(const std::string& amount) const {
     return estimates.rate_basis.is_per_run ? i18n("{} a run", "실행당 {}", amount)

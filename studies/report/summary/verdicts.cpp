@@ -19,7 +19,8 @@ bool is_per_service_objective(const ObjectiveEstimate& o) {
 std::string judged_periods_text(const SummaryContext& context, const Objective& o) {
   const Localiser& i18n = context.i18n;
   if (o.window_s) return slo_windows_text(i18n, *o.window_s);
-  return context.has_one_year_runs() ? i18n("years", "전체 연도") : i18n("runs", "전체 실행");
+  return context.report.has_one_year_runs() ? i18n("years", "전체 연도")
+                                            : i18n("runs", "전체 실행");
 }
 
 /// Formats a share of those periods: "86 % of years". Near 0 and 100 %, it shows more digits.

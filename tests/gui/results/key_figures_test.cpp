@@ -3,8 +3,6 @@
 #include <string>
 #include <vector>
 
-#include <QRegularExpression>
-
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -155,22 +153,6 @@ TEST_F(ResultCharts, HaveOneMeaningForEachTitleInBothLanguages) {
     EXPECT_GE(titles.size(), 6);
     EXPECT_EQ(titles.removeDuplicates(), 0) << language;
   }
-}
-
-TEST_F(ResultCharts, LabelTimeAxesOfAnyLengthWithRoundValuesInOneUnit) {
-  const QRegularExpression round_label("^(0|\\d{1,3}(\\.5)?\\x{A0}(ms|s|min|h|d|y))$");
-  for (double high_s = 0.02; high_s < 1e9; high_s *= 1.13) {
-    std::vector<double> ticks = round_ticks(DisplayUnit::duration, 0.0, high_s, 7);
-    EXPECT_TRUE(ticks.size() >= 3 && ticks.size() <= 7) << high_s;
-    for (const double tick : round_logarithmic_ticks(DisplayUnit::duration, 0.01, high_s, 7))
-      ticks.push_back(tick);
-    for (const double tick : ticks) {
-      const QString label = format_tick(tick, DisplayUnit::duration);
-      EXPECT_TRUE(round_label.match(label).hasMatch()) << to_utf8(label);
-    }
-  }
-  EXPECT_EQ(round_logarithmic_ticks(DisplayUnit::duration, 50.0, 30'000.0, 7),
-            (std::vector{60.0, 600.0, 3600.0, 21'600.0}));
 }
 
 }  // namespace

@@ -402,8 +402,10 @@ TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "the confidence interval may be too narrow"));
   ChartView duration_chart;
-  duration_chart.show_chart(
-      make_outage_duration_chart(*w.results_page().result_without_symmetry_averaging(), 0));
+  const CampaignResult& result = *w.results_page().result_without_symmetry_averaging();
+  duration_chart.show_chart(make_outage_duration_chart(
+      {*document().validated_topology(), result.campaign, result.outcome, result.estimates},
+      ui_language(), 0));
   auto* axis =
       qobject_cast<QCategoryAxis*>(duration_chart.chart()->axes(Qt::Horizontal).constFirst());
   EXPECT_GE(axis->categoriesLabels().size(), 2);

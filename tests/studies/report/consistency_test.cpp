@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "studies/estimate/failure_trial.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/run/simulate.hpp"

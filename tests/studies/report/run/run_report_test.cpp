@@ -128,8 +128,8 @@ TEST(RunReport, HasTheFirstPageAndAssumptionsOfAPurchaseReportAndAllCharts) {
   const std::string text = html_as_text(html);
   EXPECT_TRUE(has_text(text, "Time to failure of web|30 days on average90 % between "));
   for (const char* const part :
-       {"Summary", "Lost writes a year", "Where the downtime comes from",
-        "Distribution of downtime", "Share of longer outages", "Convergence of the estimate",
+       {"Summary", "Lost writes a year", "Where the downtime comes from", "Yearly downtime",
+        "Share of outages that last longer", "Convergence of the availability estimate",
         "Writes lost per incident", "Downtime by trigger", "Downtime by category",
         "640 runs of one year", "rpo_time: 5min"})
     EXPECT_TRUE(has_text(text, part));

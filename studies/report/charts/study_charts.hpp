@@ -3,10 +3,10 @@
 
 #include <vector>
 
-#include "gui/charts/result_charts.hpp"
+#include "studies/report/charts/result_charts.hpp"
 #include "studies/study/study_estimates.hpp"
 
-namespace nines::gui {
+namespace nines::report {
 
 /// The cost and downtime of one design, as plotted in the Pareto chart.
 struct ParetoPoint {
@@ -17,13 +17,14 @@ struct ParetoPoint {
 };
 /// Charts cost (y) against downtime (x), with the Pareto front as a stepped line.
 Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
-                        const RateReportingPeriod& basis);
+                        const RateReportingPeriod& basis, Language language);
 
 /// Charts how far each varied parameter changes the base design's downtime, one row per parameter.
-Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis);
+Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis,
+                         Language language);
 
 /// Converts the first `max_designs` simulated designs of a study into a `Comparison`.
 Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
                          std::size_t max_designs);
 
-}  // namespace nines::gui
+}  // namespace nines::report

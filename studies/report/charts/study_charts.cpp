@@ -1,25 +1,25 @@
-#include "gui/charts/study_charts.hpp"
-#include "gui/style/formatting.hpp"
+#include "studies/report/charts/study_charts.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "gui/charts/tr_context.hpp"
+namespace nines::report {
 
-namespace nines::gui {
 Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
-                        const RateReportingPeriod& basis) {
+                        const RateReportingPeriod& basis, Language language) {
+  const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "pareto";
-  chart.title = to_utf8(Charts::tr("Cost versus downtime"));
-  chart.subtitle =
-      to_utf8(Charts::tr("the line is the Pareto front: no other design is estimated to be both "
-                         "cheaper and more available"));
-  chart.x.title =
-      to_utf8(basis.is_per_run ? Charts::tr("downtime per run") : Charts::tr("downtime per year"));
+  chart.title = i18n("Cost versus downtime", "비용과 중단 시간");
+  chart.subtitle = i18n(
+      "the line is the Pareto front: no other design is estimated to be both cheaper and more "
+      "available",
+      "선은 파레토 경계: 시뮬레이션 결과로는 더 싸면서 가용성도 더 높은 설계가 없습니다");
+  chart.x.title = basis.is_per_run ? i18n("downtime per run", "실행당 중단 시간")
+                                   : i18n("downtime per year", "연간 중단 시간");
   chart.x.unit = DisplayUnit::duration;
-  chart.y.title = to_utf8((basis.is_per_run ? Charts::tr("%1 per run") : Charts::tr("%1 per year"))
-                              .arg(QString::fromStdString(currency)));
+  chart.y.title = basis.is_per_run ? i18n("{} per run", "실행당 {}", currency)
+                                   : i18n("{} per year", "연간 {}", currency);
   double min_positive_s = 0.0;
   for (const ParetoPoint& p : points) {
     const double value = p.downtime_per_year_s.value;
@@ -48,14 +48,17 @@ Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::strin
   return chart;
 }
 
-Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis) {
+Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis,
+                         Language language) {
+  const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "tornado";
-  chart.title = to_utf8(Charts::tr("Effect of each factor on downtime"));
-  chart.subtitle = to_utf8(Charts::tr("factors are varied one at a time from the base design"));
+  chart.title = i18n("Effect of each factor on downtime", "각 요인이 중단 시간에 미치는 영향");
+  chart.subtitle = i18n("factors are varied one at a time from the base design",
+                        "현재 설계에서 요인을 하나씩 변경");
   const double period_s = basis.period_years() * kYear_s;
-  chart.x.title = to_utf8(basis.is_per_run ? Charts::tr("change in downtime per run")
-                                           : Charts::tr("change in downtime per year"));
+  chart.x.title = basis.is_per_run ? i18n("change in downtime per run", "실행당 중단 시간의 증감")
+                                   : i18n("change in downtime per year", "연간 중단 시간의 증감");
   chart.x.unit = DisplayUnit::duration;
   BarSeries decreases{"", SeriesColor::good, true, {}};
   BarSeries increases{"", SeriesColor::bad, true, {}};
@@ -89,4 +92,4 @@ Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
   return comparison;
 }
 
-}  // namespace nines::gui
+}  // namespace nines::report

@@ -1,24 +1,47 @@
 // A chart as plain data, without concrete colours or pixel positions.
 //
-// In this folder, result_charts.hpp and study_charts.hpp build charts from results, and
-// chart_view.hpp draws them on screen and into files.
+// result_charts.hpp and study_charts.hpp build charts, and axis.hpp scales them. plot.hpp lays one
+// out for svg_chart.hpp or a painted page of the GUI; gui/charts draws one with Qt Charts.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "gui/style/value_kinds.hpp"
+#include "studies/report/format/quantities.hpp"
 
-namespace nines::gui {
+namespace nines::report {
+
+/// The colour of a chart series. Each renderer maps it to its own palette.
+enum class SeriesColor : unsigned char {
+  first,
+  second,
+  third,
+  fourth,
+  good,
+  bad,  ///< misses an objective, or makes things worse
+  muted,
+  neutral,
+  // The bars of a share of the downtime, in the order of `heat_level_of_share`.
+  minor_share,
+  low_share,
+  medium_share,
+  high_share,
+};
+
+inline SeriesColor color_for_heat_level(std::size_t heat_level) {
+  return static_cast<SeriesColor>(static_cast<std::size_t>(SeriesColor::minor_share) + heat_level);
+}
 
 struct ChartAxis {
-  std::string title;
+  std::string title = {};
   DisplayUnit unit = DisplayUnit::number;
   bool is_logarithmic = false;
-  std::optional<double> min;  ///< nullopt: fit the axis to the data
-  std::optional<double> max;
-  std::vector<std::string> categories;  ///< if not empty, labels for the positions 0, 1, 2, …
+  std::optional<double> min = {};  ///< nullopt: fit the axis to the data
+  std::optional<double> max = {};
+  /// If not empty, labels for the positions 0, 1, 2, …
+  std::vector<std::string> categories = {};
+  std::string overflow_label = {};  ///< if not empty, the last bar also holds all larger values
 };
 
 struct LineSeries {
@@ -95,14 +118,7 @@ struct Chart {
   bool empty() const;
 };
 
-/// Returns at most `max_count` evenly spaced ticks from `low` to `high`. Their step is 1, 2 or 5
-/// times a power of ten, or a round duration such as 10 min or 6 h.
-std::vector<double> round_ticks(DisplayUnit unit, double low, double high, int max_count);
-/// Returns at most `max_count` ticks for a logarithmic axis: powers of ten, or round durations.
-std::vector<double> round_logarithmic_ticks(DisplayUnit unit, double low, double high,
-                                            int max_count);
-
 /// Returns the chart's data as CSV (RFC 4180) with the columns series, x, y, low and high.
 std::string format_chart_csv(const Chart& chart);
 
-}  // namespace nines::gui
+}  // namespace nines::report

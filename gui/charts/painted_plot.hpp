@@ -1,0 +1,14 @@
+// Draws a chart onto a painted page, for summaries that are laid out as a whole.
+#pragma once
+
+#include "gui/style/painted_page.hpp"
+#include "studies/report/charts/plot.hpp"
+
+namespace nines::gui {
+
+enum class YAxis : unsigned char { shown, hidden };
+
+/// Adds the axes, bars and reference lines of `chart`, without its titles. Returns the layout.
+report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& area, YAxis y_axis);
+
+}  // namespace nines::gui

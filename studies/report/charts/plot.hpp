@@ -1,0 +1,93 @@
+// Lays out a chart with two numeric axes as plain shapes, in the units of whatever draws them.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "studies/report/charts/axis.hpp"
+#include "topologies/layout/geometry.hpp"
+
+namespace nines::report {
+
+struct PlotStyle {
+  double line_height = 0.0;
+  std::function<double(const std::string&)> text_width;
+  bool has_y_axis = true;
+};
+
+/// The shapes of a chart, in the order in which to draw them. Leaves out titles, dots and error
+/// bars; bars must be vertical. Lines are boxes without width or without height.
+class Plot {
+ public:
+  /// Tick labels lie left of and below `plot_area`, and up to 1.5 line heights right of it.
+  Plot(const Chart& chart, const Box& plot_area, const Localiser& i18n, const PlotStyle& style);
+
+  /// Returns where a value is drawn. Values beyond an axis lie on its end.
+  Point point(double x, double y) const;
+
+  struct Bar {
+    Box box;
+    SeriesColor color{};
+  };
+  enum class Anchor : unsigned char { start, middle, end };
+  struct Label {
+    std::string text;
+    Point at;  ///< at half the height of the text
+    Anchor anchor = Anchor::start;
+  };
+  Box area;
+  std::vector<Box> grid_lines;
+  std::vector<Polyline> bands;
+  std::vector<Bar> bars;
+  std::vector<Polyline> curves;
+  std::vector<Box> axis_lines;  ///< the x axis and its ticks
+  std::vector<Box> reference_lines;
+  std::vector<Label> tick_labels;
+  std::vector<Label> reference_labels;
+
+ private:
+  void add_x_axis(const Localiser& i18n, const PlotStyle& style);
+  void add_y_axis(const Localiser& i18n, const PlotStyle& style);
+  void add_reference_line(const ReferenceLine& line, double line_height);
+
+  ChartAxis x_;
+  ChartAxis y_;
+  AxisRange x_range_;
+  AxisRange y_range_;
+};
+
+/// Puts labels beside the marks of a scatter plot, where they cover no mark and no other label.
+class LabelPlacer {
+ public:
+  enum class Preference : unsigned char { above, beside };
+  /// Labels stay within `area`, and keep the distance `gap` from the centre of their mark.
+  LabelPlacer(const Box& area, double gap, Preference preference)
+      : area_(area), gap_(gap), preference_(preference) {}
+
+  void reserve(const Box& box) { occupied_.push_back(box); }
+  /// Add all marks before placing a label.
+  void add_mark(Point centre);
+
+  /// An essential label may lie far from its mark, and its leader line may cross other labels.
+  enum class Priority : unsigned char { normal, essential };
+  struct Placement {
+    Box box;
+    std::optional<Box> leader_line = {};  ///< vertical, to a label that is not next to its mark
+  };
+  /// Reserves the room for a label. Returns nullopt if there is none.
+  std::optional<Placement> place(Point mark, double width, double height, Priority priority);
+
+ private:
+  bool is_occupied(const Box& box) const;
+  bool is_free(const Box& box) const;
+
+  Box area_;
+  double gap_;
+  Preference preference_;
+  std::vector<Box> occupied_;
+  std::vector<Point> marks_;
+};
+
+}  // namespace nines::report

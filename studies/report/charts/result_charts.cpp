@@ -1,0 +1,452 @@
+#include "studies/report/charts/result_charts.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "engine/base/lists.hpp"
+#include "studies/report/format/cause_phrases.hpp"
+#include "studies/report/summary/downtime_histogram.hpp"
+
+namespace nines::report {
+namespace {
+
+std::string duration_text(const Localiser& i18n, double seconds) {
+  return format_value(i18n, seconds, DisplayUnit::duration);
+}
+
+double finite_or(double value, double fallback) { return std::isfinite(value) ? value : fallback; }
+
+ReferenceLine objective_line(const Localiser& i18n, double allowed_s, bool is_vertical) {
+  return {i18n("objective: {}", "목표: {}", duration_text(i18n, allowed_s)), allowed_s,
+          is_vertical};
+}
+
+/// Converts a measure to its amount per year or per run; unavailability becomes downtime (s).
+double to_amount_per_period(ComparedMeasure measure, const RateReportingPeriod& basis,
+                            double value) {
+  return value * basis.period_years() *
+         (measure == ComparedMeasure::unavailability ? kYear_s : 1.0);
+}
+
+ChartAxis downtime_axis(const Localiser& i18n, const RateReportingPeriod& basis) {
+  return {basis.is_per_run ? i18n("downtime per run", "실행당 중단 시간")
+                           : i18n("downtime per year", "연간 중단 시간"),
+          DisplayUnit::duration};
+}
+
+DisplayUnit display_unit(ComparedMeasure measure) {
+  return measure == ComparedMeasure::unavailability ? DisplayUnit::duration : DisplayUnit::number;
+}
+
+SeriesColor histogram_bin_color(const DowntimeHistogram& histogram, std::size_t bin) {
+  const std::optional<bool> meets_slo = histogram.meets_slo(bin);
+  return !meets_slo ? SeriesColor::neutral : *meets_slo ? SeriesColor::good : SeriesColor::bad;
+}
+
+/// Returns the share of `values` above x, at even steps of a logarithmic axis.
+LineSeries survival_curve(const DurationsWithCensoring& values, double low, double high) {
+  constexpr int kSteps = 200;
+  LineSeries line;
+  for (int i = 0; i <= kSteps; ++i) {
+    const double x = low * std::pow(high / low, static_cast<double>(i) / kSteps);
+    line.points.push_back({x, values.survival(x)});
+  }
+  return line;
+}
+
+}  // namespace
+
+std::string measure_title(const Localiser& i18n, ComparedMeasure measure,
+                          const RateReportingPeriod& basis) {
+  switch (measure) {
+    case ComparedMeasure::unavailability:
+      return basis.is_per_run ? i18n("Downtime per run", "실행당 중단 시간")
+                              : i18n("Downtime per year", "연간 중단 시간");
+    case ComparedMeasure::outages_per_year:
+      return basis.is_per_run ? i18n("Outages per run", "실행당 장애 횟수")
+                              : i18n("Outages per year", "연간 장애 횟수");
+    case ComparedMeasure::lost_writes_per_year:
+      return basis.is_per_run ? i18n("Lost writes per run", "실행당 쓰기 유실")
+                              : i18n("Lost writes per year", "연간 쓰기 유실");
+    case ComparedMeasure::failed_requests_per_year:
+      return basis.is_per_run ? i18n("Failed requests per run", "실행당 요청 실패")
+                              : i18n("Failed requests per year", "연간 요청 실패");
+    case ComparedMeasure::cost_per_year:
+      return basis.is_per_run ? i18n("Cost per run", "실행당 비용")
+                              : i18n("Cost per year", "연간 비용");
+  }
+  return {};
+}
+
+Chart make_convergence_chart(const RunReportData& report, Language language, std::size_t service,
+                             const std::vector<ConvergencePoint>& points) {
+  const Localiser i18n(language);
+  Chart chart;
+  chart.file_stem = "convergence";
+  chart.title = i18n("Convergence of the availability estimate", "실행 횟수에 따른 가용성");
+  chart.x = {i18n("runs", "실행 횟수"), DisplayUnit::number};
+  chart.y = downtime_axis(i18n, report.estimates.rate_basis);
+  const double period_s = report.estimates.rate_basis.period_years() * kYear_s;
+  if (points.empty()) {
+    chart.subtitle = i18n("No run has finished yet.", "아직 끝난 실행이 없습니다.");
+    return chart;
+  }
+  // Early confidence intervals are wide, so scale the y axis to the later half of the points.
+  double y_max_s = 0.0;
+  for (std::size_t i = points.size() / 2; i < points.size(); ++i) {
+    y_max_s = std::max(y_max_s, finite_or((1.0 - points[i].availability.low) * period_s, 0.0));
+  }
+  y_max_s *= 1.25;
+  // An SLO for service hours sets no limit on the downtime in all hours.
+  if (const auto objective = report.objectives_of(service).availability;
+      objective && !report.campaign.measure_options.objectives.service_hours) {
+    const double allowed_s = error_budget_of(*objective, period_s);
+    if (allowed_s < 2 * y_max_s) {
+      chart.reference_lines.push_back(objective_line(i18n, allowed_s, false));
+      y_max_s = std::max(y_max_s, 1.05 * allowed_s);
+    }
+  }
+  LineSeries line;
+  line.name = i18n("estimate", "추정값");
+  BandSeries band;
+  for (const ConvergencePoint& p : points) {
+    line.points.push_back({p.runs, std::min((1.0 - p.availability.value) * period_s, y_max_s)});
+    band.ranges.push_back({p.runs, (1.0 - p.availability.high) * period_s,
+                           std::min(y_max_s, (1.0 - p.availability.low) * period_s)});
+  }
+  chart.y.min = 0.0;
+  if (y_max_s > 0) chart.y.max = y_max_s;
+  chart.x.min = 0.0;
+  chart.lines.push_back(std::move(line));
+  chart.bands.push_back(std::move(band));
+  const Estimate& last = points.back().availability;
+  chart.subtitle =
+      i18n("{} after {} runs; band: {} confidence interval",
+           "{1}회 실행 뒤 {0}, 띠는 {2} 신뢰 구간", format_percent(i18n, last),
+           format_number(points.back().runs), i18n.exact_percent(report.campaign.confidence));
+  return chart;
+}
+
+std::string downtime_histogram_title(const RunReportData& report, Language language) {
+  const Localiser i18n(language);
+  return report.has_one_year_runs()
+             ? i18n("Yearly downtime", "연간 중단 시간 분포")
+             : i18n("Distribution of downtime per run", "실행당 중단 시간의 분포");
+}
+
+Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
+                                    std::size_t service) {
+  const Localiser i18n(language);
+  const ServiceEstimates& s = report.estimates.services[service];
+  const ServiceSummary& summary = report.outcome.summary.services[service];
+  const auto runs = static_cast<double>(report.outcome.summary.runs);
+  Chart chart;
+  chart.file_stem = "downtime";
+  chart.title = downtime_histogram_title(report, language);
+  chart.x = downtime_axis(i18n, {.is_per_run = !report.has_one_year_runs()});
+  chart.y = {i18n("share of runs", "실행의 비율"), DisplayUnit::percent};
+  if (runs == 0 || summary.downtime_per_run_s.count() == 0 || s.no_downtime_seen) {
+    chart.subtitle = i18n("No downtime was observed.", "중단이 관찰되지 않았습니다.");
+    return chart;
+  }
+  DowntimeHistogram histogram = make_downtime_histogram(report, language, service);
+  const std::string share_without = format_value(
+      i18n, histogram.periods_without_downtime / histogram.period_count, DisplayUnit::percent);
+  const double p95_s = s.downtime_quantiles_s.p95.value * report.campaign.horizon_s / kYear_s;
+  // If nearly all runs have no downtime, their bar would hide the others.
+  if (!histogram.windows && !(p95_s > 0)) histogram.counts[0] -= histogram.periods_without_downtime;
+  chart.subtitle = p95_s > 0 ? i18n("{} of runs have no downtime; 95th percentile: {}",
+                                    "실행의 {}는 중단 없음, 95번째 백분위수 {}", share_without,
+                                    duration_text(i18n, p95_s))
+                             : i18n("{} of runs have no downtime and are not shown",
+                                    "중단이 없는 실행({})은 표시하지 않음", share_without);
+  if (histogram.windows) {
+    chart.title = histogram.windows->title;
+    chart.subtitle = histogram.windows->subtitle;
+    chart.x.title = histogram.windows->x_axis;
+    chart.y.title = histogram.windows->y_axis;
+  }
+  if (!histogram.slo_note.empty()) chart.subtitle += "; " + histogram.slo_note;
+  BarSeries& bars = chart.bar_series.emplace_back();
+  bars.name = histogram.windows ? chart.y.title : i18n("runs", "실행 횟수");
+  for (std::size_t bin = 0; bin < histogram.counts.size(); ++bin) {
+    if (!(histogram.counts[bin] > 0)) continue;
+    const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
+    bars.bars.push_back({from_s,
+                         from_s + histogram.bin_width_s,
+                         histogram.counts[bin] / histogram.period_count,
+                         {},
+                         {},
+                         histogram_bin_color(histogram, bin)});
+  }
+  chart.x.min = 0.0;
+  chart.x.max = DowntimeHistogram::kBinCount * histogram.bin_width_s;
+  chart.x.overflow_label = i18n("more", "그 이상");
+  chart.y.min = 0.0;
+  // Leave room for the label of the objective.
+  chart.y.max = 1.15 * std::ranges::max(histogram.counts) / histogram.period_count;
+  if (histogram.allowed_s)
+    chart.reference_lines.push_back(objective_line(i18n, *histogram.allowed_s, true));
+  return chart;
+}
+
+Chart make_outage_duration_chart(const RunReportData& report, Language language,
+                                 std::size_t service) {
+  const Localiser i18n(language);
+  const ServiceEstimates& s = report.estimates.services[service];
+  const ServiceSummary& summary = report.outcome.summary.services[service];
+  Chart chart;
+  chart.file_stem = "outages";
+  chart.title = i18n("Share of outages that last longer", "지속 시간별 더 긴 장애의 비율");
+  chart.x = {i18n("outage duration", "장애 지속 시간"), DisplayUnit::duration};
+  chart.x.is_logarithmic = true;
+  chart.y = {i18n("outages", "장애 비율"), DisplayUnit::percent};
+  chart.y.min = 0.0;
+  chart.y.max = 1.0;
+  if (summary.outage_durations_s.count() == 0 || !s.outage_duration_quantiles_s) {
+    chart.subtitle = i18n("No outage was observed.", "장애가 관찰되지 않았습니다.");
+    return chart;
+  }
+  const double high = std::max(summary.outage_durations_s.max_value(), 1e-6);
+  const double shortest = summary.outage_durations_s.quantile(0.001, 0.95).value;
+  const double low = std::clamp(shortest * 0.5, high * 1e-8, high * 0.5);
+  chart.lines.push_back(survival_curve(summary.outage_durations_s, low, high));
+  const RateReportingPeriod& basis = report.estimates.rate_basis;
+  const std::string count = format_number(basis.period_years() * s.outages_per_year.value);
+  const std::string median = duration_text(i18n, s.outage_duration_quantiles_s->p50.value);
+  const std::string p95 = duration_text(i18n, s.outage_duration_quantiles_s->p95.value);
+  // Outages that outlast their run leave the percentile unknown.
+  if (std::isfinite(s.outage_duration_quantiles_s->p95.value)) {
+    chart.subtitle =
+        basis.is_per_run
+            ? i18n("{} outages per run; median {}, 95th percentile {}",
+                   "실행당 장애 {}회, 중앙값 {}, 95번째 백분위수 {}", count, median, p95)
+            : i18n("{} outages per year; median {}, 95th percentile {}",
+                   "연간 장애 {}회, 중앙값 {}, 95번째 백분위수 {}", count, median, p95);
+  }
+  if (const auto rto_s = report.objectives_of(service).rto_s; rto_s && *rto_s > low) {
+    chart.reference_lines.push_back({i18n("RTO", "복구 목표(RTO)"), *rto_s, true});
+  }
+  return chart;
+}
+
+Chart make_breakdown_chart(const RunReportData& report, Language language, std::size_t service,
+                           Breakdown kind) {
+  const Localiser i18n(language);
+  constexpr std::array kFileStems{"causes", "blame", "origins", "work"};  // indexed by `kind`
+  const DowntimeBreakdown breakdown =
+      downtime_breakdown(report, language, service, kind, kMaxChartedCauses);
+  Chart chart;
+  chart.file_stem = kFileStems.at(static_cast<std::size_t>(kind));
+  chart.title = breakdown.title;
+  chart.subtitle = breakdown.shares.empty()
+                       ? i18n("No downtime was observed.", "중단이 관찰되지 않았습니다.")
+                       : breakdown.subtitle;
+  chart.x = {{}, DisplayUnit::percent};
+  chart.x.min = 0.0;
+  chart.x.max = 1.0;
+  BarSeries& bars = chart.bar_series.emplace_back();
+  bars.name = i18n("cause", "원인");
+  bars.is_horizontal = true;
+  for (const LabelledDowntimeCause& cause : breakdown.shares) {
+    const auto y = static_cast<double>(bars.bars.size());
+    const Estimate& share = cause.share;
+    chart.y.categories.push_back(
+        capitalise_unless_element_name(cause.label, report.topology, language));
+    bars.bars.push_back({y - 0.36, y + 0.36, share.value, share.low, std::min(1.0, share.high),
+                         color_for_heat_level(heat_level_of_share(share.value)),
+                         i18n.rounded_percent(share.value)});
+  }
+  return chart;
+}
+
+Chart make_lost_writes_chart(const RunReportData& report, Language language,
+                             const std::vector<std::string>& group_names) {
+  const Localiser i18n(language);
+  Chart chart;
+  chart.file_stem = "lost-writes";
+  chart.title = i18n("Lost acknowledged writes", "승인된 뒤 유실된 쓰기");
+  chart.x = {i18n("writes lost per incident", "한 번에 유실된 쓰기"), DisplayUnit::number};
+  chart.x.is_logarithmic = true;
+  chart.y = {i18n("share of larger losses", "이보다 큰 유실의 비율"), DisplayUnit::percent};
+  chart.y.min = 0.0;
+  chart.y.max = 1.0;
+  const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::neutral,
+                                SeriesColor::fourth};
+  std::size_t next_color = 0;
+  const RateReportingPeriod& basis = report.estimates.rate_basis;
+  std::vector<std::string> group_notes;
+  for (const GroupEstimates& group : report.estimates.groups) {
+    if (!group.losses || !group.losses->has_write_rate) continue;
+    const std::string count =
+        format_number(basis.period_years() * group.losses->lost_writes_per_year.value);
+    group_notes.push_back(group.name + ": " +
+                          (basis.is_per_run ? i18n("{} writes per run", "실행당 쓰기 {}건", count)
+                                            : i18n("{} writes per year", "연간 쓰기 {}건", count)));
+    for (std::size_t g = 0; g < group_names.size(); ++g) {
+      const DurationsWithCensoring& losses = report.outcome.summary.groups[g].writes_per_loss;
+      if (group_names[g] != group.name || losses.count() == 0) continue;
+      const double high = losses.max_value();
+      const double low = std::max(0.5, losses.quantile(0.001, 0.95).value * 0.5);
+      if (!(high > low)) continue;
+      LineSeries& line = chart.lines.emplace_back(survival_curve(losses, low, high));
+      line.name = group.name;
+      line.color = colors[next_color++ % 4];
+    }
+  }
+  chart.subtitle = group_notes.empty()   ? i18n("No replicated group has a write workload.",
+                                                "쓰기 부하가 있는 복제 그룹이 없습니다.")
+                   : chart.lines.empty() ? i18n("No acknowledged write was lost.",
+                                                "승인된 쓰기는 유실되지 않았습니다.")
+                                         : join(group_notes, "; ");
+  return chart;
+}
+
+std::vector<Chart> make_result_charts(const Topology& topology, const CampaignResult& result,
+                                      Language language, std::size_t service) {
+  const RunReportData report{topology, result.campaign, result.outcome, result.estimates};
+  const ServiceEstimates& s = report.estimates.services[service];
+  const auto breakdown_chart = [&](Breakdown kind) {
+    return make_breakdown_chart(report, language, service, kind);
+  };
+  std::vector<Chart> charts{
+      breakdown_chart(Breakdown::causes), make_downtime_histogram_chart(report, language, service),
+      breakdown_chart(Breakdown::trigger), make_outage_duration_chart(report, language, service)};
+  if (s.downtime_by_category.size() > 1) charts.push_back(breakdown_chart(Breakdown::category));
+  if (!s.downtime_by_crew_phase.empty())
+    charts.push_back(breakdown_chart(Breakdown::incident_phase));
+  for (const GroupEstimates& group : report.estimates.groups) {
+    if (!group.losses || !group.losses->has_write_rate) continue;
+    charts.push_back(make_lost_writes_chart(report, language, result.group_names));
+    break;
+  }
+  charts.push_back(make_convergence_chart(report, language, service, result.convergence[service]));
+  return charts;
+}
+
+std::vector<Chart> without_repeated_breakdowns(std::vector<Chart> charts) {
+  std::set<std::vector<std::string>> seen;
+  std::vector<Chart> distinct;
+  for (Chart& chart : charts) {
+    if (chart.y.categories.empty() || seen.insert(chart.y.categories).second)
+      distinct.push_back(std::move(chart));
+  }
+  return distinct;
+}
+
+Chart make_density_and_hazard_chart(const Distribution& distribution, Language language) {
+  const Localiser i18n(language);
+  Chart chart;
+  chart.file_stem = "law";
+  chart.title = distribution.to_string();
+  chart.x = {{}, DisplayUnit::duration};
+  chart.y.min = 0.0;
+  chart.y.max = 1.08;
+  const double mean_s = distribution.mean();
+  if (std::isinf(mean_s) || mean_s <= 0) {
+    chart.subtitle =
+        std::isinf(mean_s) ? i18n("never occurs", "발생하지 않음") : i18n("immediate", "즉시");
+    return chart;
+  }
+  chart.subtitle =
+      i18n("mean {}, median {}, 95th percentile {}", "평균 {}, 중앙값 {}, 95번째 백분위수 {}",
+           duration_text(i18n, mean_s), duration_text(i18n, distribution.quantile(0.5)),
+           duration_text(i18n, distribution.quantile(0.95)));
+  const double high = std::max(distribution.quantile(0.99), 1.2 * mean_s);
+  constexpr int kSteps = 240;
+  LineSeries density;
+  density.name = i18n("density", "밀도");
+  LineSeries hazard;
+  hazard.name = i18n("hazard rate", "위험률");
+  hazard.color = SeriesColor::second;
+  hazard.is_dashed = true;
+  double max_density = 0.0;
+  double max_hazard = 0.0;
+  for (int i = 0; i < kSteps; ++i) {
+    const double a = high * i / kSteps;
+    const double b = high * (i + 1) / kSteps;
+    const double survival_at_start = distribution.survival(a);
+    const double survival_at_end = distribution.survival(b);
+    density.points.push_back({0.5 * (a + b), (survival_at_start - survival_at_end) / (b - a)});
+    max_density = std::max(max_density, density.points.back().y);
+    if (survival_at_end <= 1e-9 || survival_at_start <= 1e-9) continue;
+    hazard.points.push_back(
+        {0.5 * (a + b), (std::log(survival_at_start) - std::log(survival_at_end)) / (b - a)});
+    max_hazard = std::max(max_hazard, hazard.points.back().y);
+  }
+  for (LineSeries::Point& p : density.points) p.y /= std::max(max_density, 1e-300);
+  for (LineSeries::Point& p : hazard.points) p.y /= std::max(max_hazard, 1e-300);
+  chart.x.min = 0.0;
+  chart.x.max = high;
+  chart.y.unit = DisplayUnit::percent;
+  chart.lines = {std::move(density), std::move(hazard)};
+  return chart;
+}
+
+Chart make_baseline_differences_chart(const Comparison& comparison, Language language,
+                                      ComparedMeasure measure) {
+  const Localiser i18n(language);
+  Chart chart;
+  chart.file_stem = "differences";
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
+  chart.title = i18n("{}: differences", "{}의 차이", measure_title(i18n, measure, basis));
+  const std::string& baseline_name = comparison.designs.front().name;
+  chart.x = {i18n("difference from {}", "{} 대비 차이", baseline_name), display_unit(measure)};
+  const auto& services = comparison.designs.front().estimates.services;
+  const bool has_several_services =
+      measure != ComparedMeasure::lost_writes_per_year &&
+      std::count_if(services.begin(), services.end(),
+                    [](const auto& s) { return !s.parent_service_index.has_value(); }) > 1;
+  DotAndWhiskerSeries dots;
+  for (std::size_t i = 1; i < comparison.designs.size(); ++i) {
+    for (const DesignDifference& d : comparison.designs[i].differences) {
+      if (d.measure != measure || d.service.find('/') != std::string::npos) continue;
+      const std::string service_suffix = has_several_services ? " · " + d.service : "";
+      chart.y.categories.push_back(comparison.designs[i].name + service_suffix);
+      dots.dots.push_back({static_cast<double>(dots.dots.size()),
+                           to_amount_per_period(measure, basis, d.difference.value),
+                           to_amount_per_period(measure, basis, d.difference.low),
+                           to_amount_per_period(measure, basis, d.difference.high)});
+    }
+  }
+  chart.subtitle = dots.dots.empty()
+                       ? i18n("The designs do not have this metric in common.",
+                              "설계들에 공통된 측정값이 아닙니다.")
+                       : i18n("negative means less than {}; bars are confidence intervals",
+                              "0보다 왼쪽이면 {}보다 적음. 막대는 신뢰 구간", baseline_name);
+  chart.dot_series.push_back(std::move(dots));
+  chart.reference_lines.push_back({"", 0.0, true});
+  return chart;
+}
+
+Chart make_downtime_by_design_chart(const Comparison& comparison, Language language,
+                                    std::size_t service) {
+  const Localiser i18n(language);
+  Chart chart;
+  chart.file_stem = "designs";
+  const std::string name = comparison.designs.front().estimates.services[service].name;
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
+  chart.title = basis.is_per_run ? i18n("Downtime per run: {}", "{}의 실행당 중단 시간", name)
+                                 : i18n("Downtime per year: {}", "{}의 연간 중단 시간", name);
+  chart.x = downtime_axis(i18n, basis);
+  chart.x.min = 0.0;
+  DotAndWhiskerSeries dots;
+  for (const ComparedDesign& design : comparison.designs) {
+    const auto& services = design.estimates.services;
+    const auto s = std::find_if(services.begin(), services.end(),
+                                [&](const ServiceEstimates& e) { return e.name == name; });
+    if (s == services.end()) continue;
+    chart.y.categories.push_back(design.name);
+    const Estimate downtime_s = map_increasing(
+        s->downtime_per_year_s, [&](double down_s) { return down_s * basis.period_years(); });
+    dots.dots.push_back(
+        {static_cast<double>(dots.dots.size()), downtime_s.value, downtime_s.low, downtime_s.high});
+  }
+  chart.dot_series.push_back(std::move(dots));
+  return chart;
+}
+
+}  // namespace nines::report

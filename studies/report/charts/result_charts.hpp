@@ -1,0 +1,49 @@
+// Builds the charts for a simulation result, a probability distribution or a comparison.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "studies/report/charts/chart.hpp"
+#include "studies/report/summary/breakdown.hpp"
+#include "studies/run/compare.hpp"
+#include "studies/run/run_result.hpp"
+
+namespace nines::report {
+
+inline constexpr std::size_t kMaxChartedCauses = 10;
+
+// `service` is an index into `Estimates::services`.
+Chart make_convergence_chart(const RunReportData& report, Language language, std::size_t service,
+                             const std::vector<ConvergencePoint>& points);
+Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
+                                    std::size_t service);
+/// Returns the title of that chart if it counts runs, not SLO windows.
+std::string downtime_histogram_title(const RunReportData& report, Language language);
+Chart make_outage_duration_chart(const RunReportData& report, Language language,
+                                 std::size_t service);
+Chart make_breakdown_chart(const RunReportData& report, Language language, std::size_t service,
+                           Breakdown kind);
+/// Charts the sizes of write losses, one line per group. The chart is empty if no write was lost.
+/// `group_names` is parallel to `RunsSummary::groups`.
+Chart make_lost_writes_chart(const RunReportData& report, Language language,
+                             const std::vector<std::string>& group_names);
+/// Returns all charts that apply to `service`, in reading order.
+std::vector<Chart> make_result_charts(const Topology& topology, const CampaignResult& result,
+                                      Language language, std::size_t service);
+/// Drops each breakdown that has the same rows as an earlier one.
+std::vector<Chart> without_repeated_breakdowns(std::vector<Chart> charts);
+
+/// Charts the density and the hazard rate of `distribution`, each scaled to a maximum of 1.
+Chart make_density_and_hazard_chart(const Distribution& distribution, Language language);
+
+/// Returns the title of a compared measure, such as "Downtime a year".
+std::string measure_title(const Localiser& i18n, ComparedMeasure measure,
+                          const RateReportingPeriod& basis);
+/// Charts how each design differs from the first design in `measure`.
+Chart make_baseline_differences_chart(const Comparison& comparison, Language language,
+                                      ComparedMeasure measure);
+Chart make_downtime_by_design_chart(const Comparison& comparison, Language language,
+                                    std::size_t service);
+
+}  // namespace nines::report
