@@ -4,7 +4,7 @@
 #include <map>
 
 #include "gui/style/formatting.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {

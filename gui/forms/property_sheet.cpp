@@ -13,12 +13,12 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/charts/result_charts.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
+#include "studies/report/charts/result_charts.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/language/check.hpp"
@@ -664,7 +664,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
                                            : nullptr;
   distribution_chart_view_->setVisible(distribution != nullptr);
   if (!distribution) return;
-  Chart chart = make_density_and_hazard_chart(*distribution);
+  Chart chart = report::make_density_and_hazard_chart(*distribution, ui_language());
   chart.title = row->text(1).toStdString();
   distribution_chart_view_->show_chart(chart);
 }

@@ -14,7 +14,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/work/configuration_path.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 

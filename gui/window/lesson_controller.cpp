@@ -8,7 +8,7 @@
 #include <QVBoxLayout>
 
 #include "gui/style/formatting.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 
 namespace nines::gui {
 
