@@ -24,6 +24,7 @@ add_library(nines_engine STATIC
   run/simulator_actions.cpp
   run/simulator_fast_path.cpp
   run/simulator_guards.cpp
+  run/simulator_invariants.cpp
   run/simulator_periodic.cpp
   run/simulator_setup.cpp
   run/simulator_transitions.cpp
@@ -48,6 +49,7 @@ add_library(nines_solver STATIC
   solve/explore.cpp
   solve/explorer_events.cpp
   solve/explorer_state.cpp
+  solve/importance.cpp
   solve/interval_distributions.cpp
   solve/fluid_levels.cpp
   solve/loss_cut_sets.cpp

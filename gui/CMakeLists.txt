@@ -4,11 +4,8 @@ set(CMAKE_AUTORCC ON)
 
 # The charts, which the GUI and nines-figures share.
 add_library(nines_charts STATIC
-  charts/chart.cpp
   charts/chart_view.cpp
   charts/chart_view.hpp
-  charts/result_charts.cpp
-  charts/study_charts.cpp
   style/phrases.cpp
   style/theme.cpp
   style/formatting.cpp)
@@ -17,18 +14,12 @@ target_link_libraries(nines_charts PUBLIC nines_report Qt6::Widgets Qt6::Charts 
 # The words signals and slots belong to the floors below.
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 
-# What a person changes by drawing, as edits of the document: without Qt.
-file(GLOB sources CONFIGURE_DEPENDS editing/*.cpp)
-add_library(nines_editing STATIC ${sources})
-target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
-set_target_properties(nines_editing PROPERTIES AUTOMOC OFF AUTORCC OFF)
-
 # Headers are listed for the sake of moc.
-file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
+file(GLOB sources CONFIGURE_DEPENDS canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
-  results/*.?pp review/*.?pp start/*.?pp work/*.?pp)
+  results/*.?pp review/*.?pp start/*.?pp window/*.?pp work/*.?pp)
 list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|formatting)\\.")  # of the charts
-add_library(nines_gui STATIC ${sources} icons.qrc)
+add_library(nines_gui STATIC ${sources} charts/painted_plot.cpp icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.

@@ -76,13 +76,7 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
   EXPECT_GT(checked, 100u);
 }
 
-/// Returns the first two directories of `path`, such as "studies/report", or just "gui" for a file
-/// directly in a layer.
-std::string module_folder_of(const std::string& path) {
-  const std::size_t first = path.find('/');
-  const std::size_t second = path.find('/', first + 1);
-  return path.substr(0, second == std::string::npos ? first : second);
-}
+std::string folder_of(const std::string& path) { return fs::path(path).parent_path().string(); }
 
 /// Repeatedly removes folders that include no remaining folder. Only a cycle leaves some behind.
 TEST(Folders, HaveNoIncludeCycles) {
@@ -90,12 +84,11 @@ TEST(Folders, HaveNoIncludeCycles) {
   std::map<std::string, std::set<std::string>> includes;
   for (const char* layer : kLayers) {
     for (const fs::path& path : source_files(layer)) {
-      const std::string folder = module_folder_of(fs::relative(path, kSourceRoot).string());
+      const std::string folder = folder_of(fs::relative(path, kSourceRoot).string());
       std::set<std::string>& dependencies = includes[folder];
       for (const std::string& line : read_lines(path)) {
         std::smatch match;
-        if (std::regex_search(line, match, include))
-          dependencies.insert(module_folder_of(match[1]));
+        if (std::regex_search(line, match, include)) dependencies.insert(folder_of(match[1]));
       }
       dependencies.erase(folder);
       EXPECT_FALSE(folder.starts_with("gui") && dependencies.contains("studies/cli")) << path;
@@ -193,7 +186,9 @@ std::string function_name_at(const std::vector<std::string>& text, std::size_t l
 /// keys.
 bool may_look_up_keys(const std::string& path) {
   static const std::regex allowed(
-      "(topologies/(language|document|reading|loading|editing|importing)|gui/forms|gui/editing)/.*"
+      "topologies/(language|document|reading|importing)/.*|topologies/loading/trim\\.cpp"
+      "|topologies/editing/text/(alternatives|prices|quick_fixes|replication_edits)\\.cpp"
+      "|gui/forms/short_property_form(_groups)?\\.cpp"
       "|studies/(study/definition/study|lesson/(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }
@@ -216,24 +211,9 @@ TEST(TopologyKeys, AreLookedUpByStringOnlyInReadersAndEditors) {
 }
 
 TEST(SizeLimits, HoldForFilesAndFunctions) {
-  // These functions are flat tables or switches, which would be no clearer if split.
-  const std::set<std::string> exempt{"service_measures", "group_measures", "make_study_schema",
-                                     "parse_distribution_call"};
-  // These files are older than the limits. Do not add to this list.
-  const std::set<std::string> older_files{
-      "engine/contract/builder.cpp",     "engine/run/blocks.cpp",
-      "engine/solve/combine.cpp",        "engine/solve/explorer_state.cpp",
-      "engine/solve/steady_state.cpp",   "engine/solve/transient.cpp",
-      "gui/compare/compare_page.cpp",    "gui/editing/document_edit.cpp",
-      "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
-      "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
-      "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp",
-      "gui/results/estimates_table.cpp", "gui/results/exact_view.cpp",
-      "gui/results/structure_panel.cpp"};
   std::size_t checked = 0;
   for (const char* folder : kLayers) {
     for (const fs::path& path : source_files(folder)) {
-      if (older_files.contains(fs::relative(path, kSourceRoot).string())) continue;
       const std::vector<std::string> text = read_lines(path);
       EXPECT_LE(text.size(), 700u) << path;
       for (std::size_t i = 0; i < text.size(); ++i) {
@@ -243,7 +223,7 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
         std::size_t last = i;
         while (last < text.size() && !text[last].starts_with(end)) ++last;
         ++checked;
-        EXPECT_TRUE(last - i < 70 || exempt.count(name) > 0)
+        EXPECT_TRUE(last - i < 70)
             << path << ":" << i + 1 << ": " << name << " has " << last - i + 1 << " lines";
       }
     }

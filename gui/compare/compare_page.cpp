@@ -12,12 +12,12 @@
 
 #include "engine/base/cores.hpp"
 #include "gui/compare/comparison_summary.hpp"
-#include "gui/editing/alternatives.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "topologies/compiling/compile.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {
@@ -127,36 +127,16 @@ QWidget* ComparePage::make_toolbar() {
     run_count_box_->setAccessibleName(tr("Number of runs"));
   });
   const auto attach_menu = [this](const QPushButton* button,
-                                  const std::function<void(QMenu&)>& populate) {
+                                  void (ComparePage::*populate)(QMenu&)) {
     connect(button, &QPushButton::clicked, this, [this, button, populate] {
       auto* menu = new QMenu(this);
       menu->setAttribute(Qt::WA_DeleteOnClose);
-      populate(*menu);
+      std::invoke(populate, this, *menu);
       menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
     });
   };
-  attach_menu(add_button, [this](QMenu& menu) {
-    menu.addAction(tr("Add current design"), this, &ComparePage::add_current_design);
-    menu.addAction(tr("Add a file…"), this, [this] {
-      add_files_and_compare(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
-                                                          tr("Topologies (*.yaml *.yml *.json)")));
-    });
-    menu.addAction(tr("Add from the library…"), this, [this] {
-      QStringList names;
-      for (const std::string& name : library_topology_names()) names << to_qstring(name);
-      bool accepted = false;
-      const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
-                                                 names, 0, false, &accepted);
-      if (accepted) add_files_and_compare({to_qstring(library_topology_path(name.toStdString()))});
-    });
-  });
-  attach_menu(remove_button, [this](QMenu& menu) {
-    for (std::size_t i = 0; i < designs_.size(); ++i) {
-      menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
-                     [this, i] { remove_design(i); });
-    }
-    menu.addAction(tr("All designs"), this, &ComparePage::clear);
-  });
+  attach_menu(add_button, &ComparePage::fill_add_menu);
+  attach_menu(remove_button, &ComparePage::fill_remove_menu);
   connect(&view_buttons_, &QButtonGroup::idClicked, this, [this](int view) {
     view_stack_->setCurrentIndex(view);
     update_charts_and_differences_table();
@@ -164,6 +144,30 @@ QWidget* ComparePage::make_toolbar() {
   connect(start_button_, &QPushButton::clicked, this,
           [this] { is_running() ? comparison_task_.cancel() : start_comparison(); });
   return toolbar;
+}
+
+void ComparePage::fill_add_menu(QMenu& menu) {
+  menu.addAction(tr("Add current design"), this, &ComparePage::add_current_design);
+  menu.addAction(tr("Add a file…"), this, [this] {
+    add_files_and_compare(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
+                                                        tr("Topologies (*.yaml *.yml *.json)")));
+  });
+  menu.addAction(tr("Add from the library…"), this, [this] {
+    QStringList names;
+    for (const std::string& name : library_topology_names()) names << to_qstring(name);
+    bool accepted = false;
+    const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
+                                               names, 0, false, &accepted);
+    if (accepted) add_files_and_compare({to_qstring(library_topology_path(name.toStdString()))});
+  });
+}
+
+void ComparePage::fill_remove_menu(QMenu& menu) {
+  for (std::size_t i = 0; i < designs_.size(); ++i) {
+    menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
+                   [this, i] { remove_design(i); });
+  }
+  menu.addAction(tr("All designs"), this, &ComparePage::clear);
 }
 
 void ComparePage::changeEvent(QEvent* event) {
@@ -464,18 +468,18 @@ void ComparePage::start_comparison() {
 std::vector<Chart> ComparePage::charts() const {
   std::vector<Chart> charts;
   if (!comparison_) return charts;
-  charts.push_back(make_downtime_by_design_chart(*comparison_, 0));
+  charts.push_back(report::make_downtime_by_design_chart(*comparison_, ui_language(), 0));
   for (const ComparedMeasure measure :
        {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
         ComparedMeasure::lost_writes_per_year}) {
-    Chart chart = make_baseline_differences_chart(*comparison_, measure);
+    Chart chart = report::make_baseline_differences_chart(*comparison_, ui_language(), measure);
     chart.file_stem += std::to_string(charts.size());
     const bool has_data = !chart.dot_series.front().dots.empty();
     if (has_data) charts.push_back(std::move(chart));
   }
   if (charts.size() < 4) {
-    Chart chart =
-        make_baseline_differences_chart(*comparison_, ComparedMeasure::failed_requests_per_year);
+    Chart chart = report::make_baseline_differences_chart(
+        *comparison_, ui_language(), ComparedMeasure::failed_requests_per_year);
     if (!chart.dot_series.front().dots.empty()) charts.push_back(std::move(chart));
   }
   return charts;

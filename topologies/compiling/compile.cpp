@@ -8,7 +8,6 @@
 
 #include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
-#include "models/compiled/service_gates.hpp"
 #include "models/mechanisms/failover/detection.hpp"
 #include "models/mechanisms/hosting/provisioning.hpp"
 #include "models/mechanisms/load/autoscaling.hpp"
@@ -16,6 +15,7 @@
 #include "models/mechanisms/maintenance/maintenance.hpp"
 #include "models/mechanisms/maintenance/release.hpp"
 #include "models/mechanisms/operators/crew.hpp"
+#include "models/services/service_gates.hpp"
 #include "topologies/compiling/components.hpp"
 #include "topologies/compiling/longest_recovery.hpp"
 #include "topologies/compiling/member_classes.hpp"
@@ -317,9 +317,10 @@ class TopologyCompiler {
     for (std::size_t m = 0; m < declared.members.size(); ++m) {
       if (declared.members[m].is_group) continue;
       CompiledComponent& component = system_.components[declared.members[m].index];
-      if (group.members[m].not_catching_up != kNone<SignalId>)
+      if (group.members[m].not_catching_up != kNone<SignalId>) {
         component.downtime_phases.push_back(
             {group.members[m].not_catching_up, DowntimePhase::resync});
+      }
       std::vector<SignalId>& data = component.data_complete_signals;
       for (const SignalId signal : {group.members[m].has_data, group.members[m].has_caught_up}) {
         if (signal != kNone<SignalId>) data.push_back(signal);

@@ -3,9 +3,9 @@
 #include <QListWidget>
 
 #include "gui/style/formatting.hpp"
-#include "studies/report/diagram_state.hpp"
-#include "studies/report/diagram_text.hpp"
-#include "studies/report/topology_svg.hpp"
+#include "studies/report/diagram/diagram_state.hpp"
+#include "studies/report/diagram/diagram_text.hpp"
+#include "studies/report/diagram/topology_svg.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/topologies/layout/unusual_topologies.hpp"
 
@@ -121,7 +121,7 @@ TEST_F(ReplicationDrawing, StreamsFollowAComponentThatIsMovedByHand) {
 
 TEST_F(ReplicationDrawing, WrapsLongLinesOfTheEventLog) {
   window().open_library_topology("two-data-centres");
-  window().show_bottom_panel(MainWindow::BottomPanel::playback);
+  window().workspace().show_bottom_panel(BottomPanel::playback);
   auto* const log = window().playback_panel().findChild<QListWidget*>("events");
   log->setFixedWidth(200);
   fail_after_a_minute("near-1").seek(120.0);
