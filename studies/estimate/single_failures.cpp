@@ -6,8 +6,6 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/interrupted.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/failure_trial.hpp"
@@ -20,7 +18,8 @@ namespace {
 // recovers. So in a topology with links, failures are also tried with random delays.
 constexpr std::uint64_t kRandomDelayAttempts = 8;
 constexpr std::size_t kMaxElementsForRandomDelays = 200;
-constexpr const char* kRideThroughReason = "the service goes down once the ride-through time of";
+constexpr const char* kRideThroughReason =
+    "the service goes down once the ride-through time of {} has run out";
 
 /// Returns the ways in which `element` can fail. Each is a set of modes that fail together.
 std::vector<std::vector<FailureModeId>> failure_scenarios(const BasicEvent& element,
@@ -72,13 +71,13 @@ SelfRecoveringOutage::EndedBy ended_by_for_recovery_step(DowntimePhase wait) {
   return found == kEndByWait.end() ? EndedBy::recovery : found->second;
 }
 
-std::string spent_reserve_reason(double time_s) {
+Message spent_reserve_reason(double time_s) {
   const double whole_s = std::max(1.0, std::round(time_s));
   const double rest_s = std::fmod(whole_s, whole_s < 3600.0 ? 60.0 : 3600.0);
   std::string time = format_exact_duration(whole_s);
   if (rest_s > 0 && rest_s < whole_s)
     time = format_exact_duration(whole_s - rest_s) + " " + format_exact_duration(rest_s);
-  return fmt::format("{} {} has run out", kRideThroughReason, time);
+  return {kRideThroughReason, time};
 }
 
 /// Keeps, for one service, the worst outcome of each component's or common cause's failure.
@@ -86,16 +85,16 @@ class WorstSingleFailureCollector {
  public:
   void add(const BasicEvent& element, const std::string& mode, const FailureTrialOutcome& outcome) {
     if (outcome.ridden_through_s > 0) {
-      const std::string reason = spent_reserve_reason(outcome.ridden_through_s);
+      const Message reason = spent_reserve_reason(outcome.ridden_through_s);
       spofs_.try_emplace(element.name, SimulatedSpof{element.component, element.name, reason});
     } else if (outcome.stays_down) {
-      const std::string reason =
+      const Message reason =
           outcome.is_overloaded ? "the remaining members have too little capacity"
           : outcome.has_evicted_component_without_host ? "no other host has room or is allowed"
           : outcome.awaited_recovery_step == DowntimePhase::log_full
               ? "the replication log fills up"
           : mode.empty() ? "no other component takes over"
-                         : fmt::format("no other component takes over (failure mode '{}')", mode);
+                         : Message("no other component takes over (failure mode '{}')", mode);
       spofs_.try_emplace(element.name, SimulatedSpof{element.component, element.name, reason});
     } else if (outcome.downtime_s > 0 &&
                outcome.downtime_s > self_recovering_outages_[element.name].duration_s) {
@@ -177,7 +176,7 @@ StructuralAnalysis analyse_structure_with_spofs(const Topology& topology, std::s
     const std::string& name = analysis.basic_events[spof.basic_event_index].name;
     const auto found = std::ranges::lower_bound(simulated.spofs, name, {}, &SimulatedSpof::name);
     if (found != simulated.spofs.end() && found->name == name &&
-        found->reason.starts_with(kRideThroughReason))
+        found->reason.pattern() == kRideThroughReason)
       spof.reason = found->reason;
   }
   return analysis;

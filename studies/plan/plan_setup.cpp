@@ -39,11 +39,11 @@ double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& res
               : 0.0;
     }
     if (subjects == 0.0) {
-      const std::string message = fmt::format(
+      const Message message(
           "'objectives' sets a limit on {}, but this design does not have that measure; request "
           "and write measures need a 'workload'",
           bound.measure);
-      throw InvalidDesignError(message, message);
+      throw InvalidDesignError(message, message.english());
     }
     constraints += subjects;
   }

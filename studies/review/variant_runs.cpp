@@ -97,7 +97,7 @@ void VariantRuns::load_variant(Variant& variant) const {
   const LoadResult loaded =
       apply_what_if(load_imported_topology(imported_, variant.change_ids), options_.what_if).loaded;
   if (!loaded.topology) {
-    variant.error = summarise_errors(loaded);
+    variant.error = summarise_errors(loaded).english();
     return;
   }
   const System& system = loaded.topology->system();

@@ -139,9 +139,9 @@ class KeyPathMatcher {
     const std::string& last_section = paths.back().keys.front();
     return {{},
             {{0, span_length(segment_at(0))},
-             fmt::format("'{}' is ambiguous: it is defined in both '{}' and '{}'", segment_at(0),
-                         first_section, last_section),
-             fmt::format("one of: {0}.{2}, {1}.{2}", first_section, last_section, path_)}};
+             Message("'{}' is ambiguous: it is defined in both '{}' and '{}'", segment_at(0),
+                     first_section, last_section),
+             list_of_choices({first_section + "." + path_, last_section + "." + path_})}};
   }
 
  private:
@@ -187,18 +187,19 @@ class KeyPathMatcher {
     const auto path_with = [&](const std::string& replacement) {
       return std::string(path_).replace(offset, segment.size(), replacement);
     };
-    std::string hint;
+    std::string choices;
     for (std::size_t i = 0; i < std::min(alternatives.size(), kMaxListed + 1); ++i) {
-      hint += (i == 0 ? "one of: " : ", ") + (i == kMaxListed ? "…" : path_with(alternatives[i]));
+      choices += (i == 0 ? "" : ", ") + (i == kMaxListed ? "…" : path_with(alternatives[i]));
     }
+    Message hint = choices.empty() ? Message() : Message("one of: {}", choices);
     if (const std::string closest = closest_name(segment, alternatives); !closest.empty()) {
-      hint = fmt::format("did you mean '{}'?", path_with(closest));
+      hint = Message("did you mean '{}'?", path_with(closest));
     }
     const auto begin = static_cast<std::uint32_t>(offset);
     const std::string quoted = "'" + segment + "'";
     matches_.error = {{begin, begin + span_length(segment)},
-                      fmt::format("invalid path '{}': {}", path_,
-                                  reason.ends_with(' ') ? reason + quoted : quoted + " " + reason),
+                      Message("invalid path '{}': {}", path_,
+                              reason.ends_with(' ') ? reason + quoted : quoted + " " + reason),
                       std::move(hint)};
   }
 
@@ -309,10 +310,10 @@ class KeyPathMatcher {
     if (cursor.keys.size() != 1 || !allows_name_ranges(cursor.keys[0]) ||
         name.find('*') != std::string::npos)
       return false;
-    std::string problem;
+    Message problem;
     const std::vector<std::string> names = expand_name_range(name, problem);
     if (names.empty()) {
-      record_error(cursor.offset, "is not a valid name: " + problem, {});
+      record_error(cursor.offset, "is not a valid name: " + problem.english(), {});
       return true;
     }
     if (cursor.node == nullptr) return false;
@@ -337,8 +338,8 @@ class KeyPathMatcher {
     if (!matches_.error.message.empty() && begin < matches_.error.span.begin) return;
     matches_.error = {
         {begin, begin + span_length(segment_at(offset))},
-        fmt::format("invalid path '{}': '{}' is not in the range '{}'", path_, member, range),
-        fmt::format("to resize the range, set '{}' to a number", range)};
+        Message("invalid path '{}': '{}' is not in the range '{}'", path_, member, range),
+        Message("to resize the range, set '{}' to a number", range)};
     matches_.is_outside_range = true;
   }
 
@@ -359,7 +360,7 @@ class KeyPathMatcher {
     const std::string type_path =
         fmt::format("types.{}.{}.{}", type->text, cursor.keys[2], path_.substr(cursor.offset));
     if (find_document_paths(root_, type_path).paths.empty()) return;
-    matches_.error.hint = fmt::format("write {}; the value is inherited from the type", type_path);
+    matches_.error.hint = Message("write {}; the value is inherited from the type", type_path);
   }
 
   const YamlValue& root_;

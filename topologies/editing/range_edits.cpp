@@ -194,7 +194,7 @@ const YamlValue& section_or_empty(const YamlValue& root, const std::string& name
 Diagnostic unknown_original_error(const YamlValue& root, const std::string& section,
                                   const YamlValue& like) {
   const std::string& noun = find_parameter(document_schema(), section)->nested_schema->name;
-  return {like.span, fmt::format("no {} is named '{}'", noun, like.text),
+  return {like.span, Message("no {} is named '{}'", Message(noun), like.text),
           suggestion_for(like.text, names_in_section(root, section))};
 }
 
@@ -205,23 +205,23 @@ std::optional<Diagnostic> find_resize_error(const DocumentChange& change,
   if (section.find(key) == nullptr && declared != nullptr) {
     return Diagnostic{
         change.value.span,
-        fmt::format("'{}' cannot be resized, because the topology has no range of that name", key),
-        fmt::format("did you mean '{}'?", declared->key.text)};
+        Message("'{}' cannot be resized, because the topology has no range of that name", key),
+        Message("did you mean '{}'?", declared->key.text)};
   }
   if (!resized_name(key, change.value).empty()) return std::nullopt;
   const std::string larger =
       resized_name(key, {YamlValue::Kind::scalar, std::to_string(members_of(key).size() + 1)});
   return Diagnostic{change.value.span,
-                    fmt::format("'{}' is {}; expected a number of members, the same name with "
-                                "another range, a map or none",
-                                key, change.value.describe()),
-                    "write " + (larger.empty() ? key : larger)};
+                    Message("'{}' is {}; expected a number of members, the same name with "
+                            "another range, a map or none",
+                            key, change.value.describe()),
+                    write_hint(larger.empty() ? key : larger)};
 }
 
 }  // namespace
 
 std::vector<std::string> members_of(const std::string& key) {
-  std::string ignored;
+  Message ignored;
   return expand_name_range(key, ignored);
 }
 
@@ -320,11 +320,11 @@ std::optional<Diagnostic> find_range_edit_error(const DocumentChange& change,
   if (!change.value.entries.empty() || original == nullptr ||
       !select_members(section, names).undeclared.empty())
     return std::nullopt;
-  return Diagnostic{
-      change.value.span, fmt::format("'{}' already exists, so an empty map changes nothing", key),
-      is_range(original->key.text)
-          ? fmt::format("to resize the range, set '{}' to a number", original->key.text)
-          : ""};
+  return Diagnostic{change.value.span,
+                    Message("'{}' already exists, so an empty map changes nothing", key),
+                    is_range(original->key.text)
+                        ? Message("to resize the range, set '{}' to a number", original->key.text)
+                        : ""};
 }
 
 std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change,

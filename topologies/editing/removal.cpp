@@ -80,14 +80,13 @@ class CascadingEntryRemover {
       }
     });
     if (requested_removals_.size() == count_before) {
-      errors.add_error(name.span, fmt::format("nothing in the topology is named '{}'", name.name),
+      errors.add_error(name.span, Message("nothing in the topology is named '{}'", name.name),
                        suggestion_for(name.name, all_names));
     } else if (requested_removals_.size() > count_before + 1 &&
                name.name.find('*') == std::string::npos) {
-      errors.add_error(name.span,
-                       fmt::format("'{}' is ambiguous: several entries have that name", name.name),
-                       fmt::format("one of: {}, {}", requested_removals_[count_before],
-                                   requested_removals_.back()));
+      errors.add_error(
+          name.span, Message("'{}' is ambiguous: several entries have that name", name.name),
+          list_of_choices({requested_removals_[count_before], requested_removals_.back()}));
     }
   }
 
@@ -259,7 +258,7 @@ bool remove_unused_keys_and_entries(LoadResult& loaded, std::vector<std::string>
   const std::size_t initial_count = removed.size();
   std::vector<LocatedName> unused;
   for (const Diagnostic& diagnostic : loaded.errors) {
-    const bool no_effect = diagnostic.message.find(" has no effect") != std::string::npos;
+    const bool no_effect = diagnostic.message.english().find(" has no effect") != std::string::npos;
     if (loaded.source.is_in_cli_option(diagnostic.span) ||
         !(no_effect || diagnostic.is_unused_entry))
       continue;
@@ -268,7 +267,8 @@ bool remove_unused_keys_and_entries(LoadResult& loaded, std::vector<std::string>
     for (const bool must_be_named : {true, false}) {
       for (auto& [section, node] : loaded.root.entries) {
         for (auto& [key, map] : node.entries) {
-          if (must_be_named && diagnostic.message.find("'" + key.text + "'") == std::string::npos)
+          if (must_be_named &&
+              diagnostic.message.english().find("'" + key.text + "'") == std::string::npos)
             continue;
           if (diagnostic.is_unused_entry && key.span.begin == diagnostic.span.begin) {
             unused.push_back({section.text + "." + key.text, {}});

@@ -80,8 +80,8 @@ class WhatIfEditor {
     const SourceSpan span = append_option_to_source("--set ", text).span;
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || equals == 0 || equals + 1 == text.size()) {
-      option_errors_.add_error(span, fmt::format("--set is \"{}\"; expected PATH=VALUE", text),
-                               "write web.min_healthy=2");
+      option_errors_.add_error(span, Message("--set is \"{}\"; expected PATH=VALUE", text),
+                               write_hint("web.min_healthy=2"));
       return std::nullopt;
     }
     const std::string key = "value: ";
@@ -121,12 +121,12 @@ class WhatIfEditor {
 
   /// Queues a name, a pattern or each member of a range for removal after all assignments.
   void request_removal(const LocatedName& name) {
-    std::string problem;
+    Message problem;
     for (std::string& member : expand_name_range(name.name, problem))
       removals_.push_back({std::move(member), name.span});
     if (problem.empty()) return;
     option_errors_.add_error(name.span,
-                             fmt::format("'{}' is not a valid name: {}", name.name, problem));
+                             Message("'{}' is not a valid name: {}", name.name, problem));
   }
 
   /// True if the value at `keys` means something different for each position in a name range.
@@ -174,8 +174,8 @@ class WhatIfEditor {
   const Topology* topology_if_valid_or_fixable() {
     const auto is_fixable = [](const Diagnostic& diagnostic) {
       return diagnostic.is_unused_entry || diagnostic.is_host_capacity_error ||
-             diagnostic.message.find(" has no effect") != std::string::npos ||
-             diagnostic.message.find(" numbers; group '") != std::string::npos;
+             diagnostic.message.english().find(" has no effect") != std::string::npos ||
+             diagnostic.message.english().find(" numbers; group '") != std::string::npos;
     };
     if (!current_load_result().partial_topology) return current_load_result().topology.get();
     const bool is_usable =

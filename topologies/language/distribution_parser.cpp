@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t kMaxDistributionDepth = 8;
 constexpr std::size_t kMaxArguments = 1'000'000;
-constexpr std::string_view kDistributionHint =
+constexpr const char* kDistributionHint =
     "write 4h, exponential(mean=90d) or lognormal(median=3h p95=9h)";
 
 struct DistributionArgument {
@@ -59,23 +59,23 @@ class DistributionParser {
         });
     if (!is_known || current_distribution_name_ == "never") {
       if (number_prefix_length(current_distribution_name_) > 0) {
-        fail(begin, text.size(), "", std::string(kDistributionHint));
+        fail(begin, text.size(), "", kDistributionHint);
       }
       std::vector<std::string> names;
       for (const DistributionSyntaxHelp& syntax : distribution_syntaxes())
         names.emplace_back(syntax.name);
-      fail(begin, open, fmt::format("unknown distribution '{}'", current_distribution_name_),
+      fail(begin, open, Message("unknown distribution '{}'", current_distribution_name_),
            suggestion_for(current_distribution_name_, names));
     }
     if (text.back() != ')') {
       const auto missing = std::ranges::count(text, '(') - std::ranges::count(text, ')');
       if (missing <= 0) {
         fail(begin, text.size(),
-             fmt::format("unexpected text after the distribution '{}'", current_distribution_name_),
+             Message("unexpected text after the distribution '{}'", current_distribution_name_),
              {});
       }
-      fail(begin, text.size(), fmt::format("'{}(' is not closed", current_distribution_name_),
-           fmt::format("write {}{}", text, std::string(static_cast<std::size_t>(missing), ')')));
+      fail(begin, text.size(), Message("'{}(' is not closed", current_distribution_name_),
+           write_hint("{}{}", text, std::string(static_cast<std::size_t>(missing), ')')));
     }
     const std::string name = current_distribution_name_;
     const auto arguments = split_arguments(begin + open + 1, end - 1);
@@ -88,8 +88,8 @@ class DistributionParser {
     std::size_t length;
   };
 
-  [[noreturn]] void fail(std::size_t offset, std::size_t length, std::string message,
-                         std::string hint) const {
+  [[noreturn]] void fail(std::size_t offset, std::size_t length, Message message,
+                         Message hint) const {
     throw DistributionParseException{{offset, length, std::move(message), std::move(hint)}};
   }
 
@@ -97,10 +97,10 @@ class DistributionParser {
     const ParseResult<double> parsed = parse_quantity(text, Dimension::duration);
     if (!parsed.value) {
       const bool is_number = number_prefix_length(text) > 0;
-      fail(begin, text.size(), "", is_number ? parsed.hint : std::string(kDistributionHint));
+      fail(begin, text.size(), "", is_number ? parsed.hint : kDistributionHint);
     }
     if (*parsed.value < 0) {
-      fail(begin, text.size(), fmt::format("{} is negative; expected 0s or more", text), {});
+      fail(begin, text.size(), Message("{} is negative; expected 0s or more", text), {});
     }
     return deterministic(*parsed.value);
   }
@@ -125,7 +125,7 @@ class DistributionParser {
         };
         if (text_[i] == ',' && depth == 0 && !(has_digit_at(i - 1) && has_digit_at(i + 1))) {
           fail(0, text_.size(), "a comma between arguments; expected a space",
-               "write " + text_without_commas());
+               write_hint(text_without_commas()));
         }
       }
       DistributionArgument argument;
@@ -159,11 +159,11 @@ class DistributionParser {
     const ParseResult<double> parsed = parse_quantity(a.value, Dimension::duration);
     if (!parsed.value) {
       fail(a.value_offset, a.value.size(),
-           fmt::format("\"{}\"; expected {}", a.value, parsed.expected_description), parsed.hint);
+           Message("\"{}\"; expected {}", a.value, parsed.expected_description), parsed.hint);
     }
     if (*parsed.value < 0 || (!may_be_zero && *parsed.value == 0)) {
-      fail(a.value_offset, a.value.size(),
-           fmt::format("\"{}\"; expected a duration above 0", a.value), {});
+      fail(a.value_offset, a.value.size(), Message("\"{}\"; expected a duration above 0", a.value),
+           {});
     }
     return *parsed.value;
   }
@@ -172,8 +172,8 @@ class DistributionParser {
     const ParseResult<double> parsed = parse_number(a.value);
     if (!parsed.value || !(*parsed.value > 0)) {
       fail(a.value_offset, a.value.size(),
-           fmt::format("\"{}\"; expected {}", a.value,
-                       parsed.value ? "a number above 0" : parsed.expected_description),
+           Message("\"{}\"; expected {}", a.value,
+                   parsed.value ? "a number above 0" : parsed.expected_description),
            parsed.hint);
     }
     return *parsed.value;
@@ -193,7 +193,7 @@ class DistributionParser {
                                DistributionCallSpan call) const {
     for (const DistributionArgument& a : arguments) {
       if (!a.key.empty() && find_argument(arguments, a.key) != &a) {
-        fail(a.offset, a.key.size(), fmt::format("'{}' is given twice", a.key), {});
+        fail(a.offset, a.key.size(), Message("'{}' is given twice", a.key), {});
       }
     }
     for (const auto& set : key_sets) {
@@ -203,17 +203,15 @@ class DistributionParser {
         return;
       }
     }
-    std::string accepted;
+    Message accepted;
     for (const auto& set : key_sets) {
-      std::string keys;
-      for (const std::string_view key : set) {
-        keys += fmt::format("{}{}", keys.empty() ? "" : " and ", key);
-      }
-      accepted += fmt::format("{}{}", accepted.empty() ? "" : ", or ", keys);
+      Message keys;
+      for (const std::string_view key : set)
+        keys = keys.empty() ? verbatim(key) : Message("{} and {}", keys, key);
+      accepted = accepted.empty() ? keys : Message("{}, or {}", accepted, keys);
     }
-    fail(call.begin, call.length,
-         fmt::format("'{}' takes {}", current_distribution_name_, accepted),
-         "write " + current_syntax_example());
+    fail(call.begin, call.length, Message("'{}' takes {}", current_distribution_name_, accepted),
+         write_hint(current_syntax_example()));
   }
 
   std::vector<MixtureTerm> parse_mixture_terms(const std::vector<DistributionArgument>& arguments,
@@ -226,7 +224,7 @@ class DistributionParser {
       const ParseResult<double> weight = parse_quantity(a.key, Dimension::fraction);
       if (!weight.value || !(*weight.value > 0) || *weight.value > 1.0) {
         fail(call.begin, call.length, "expected arguments of the form percentage=distribution",
-             "write " + current_syntax_example());
+             write_hint(current_syntax_example()));
       }
       total += *weight.value;
       DistributionPtr distribution =
@@ -237,13 +235,13 @@ class DistributionParser {
     }
     if (parts.size() < 2) {
       fail(call.begin, call.length,
-           fmt::format("'{}' needs at least two weighted terms", current_distribution_name_),
-           "write " + current_syntax_example());
+           Message("'{}' needs at least two weighted terms", current_distribution_name_),
+           write_hint(current_syntax_example()));
     }
     if (std::fabs(total - 1.0) > 1e-9) {
       fail(call.begin, call.length,
-           fmt::format("the percentages add up to {:.6g} %; expected 100 %", total * 100.0),
-           "write " + current_syntax_example());
+           Message("the percentages add up to {:.6g} %; expected 100 %", total * 100.0),
+           write_hint(current_syntax_example()));
     }
     return parts;
   }
@@ -256,17 +254,17 @@ class DistributionParser {
       for (const DistributionArgument& a : arguments) values.push_back(parse_duration(a, true));
     } else {
       require_one_of_key_sets(arguments, {{"file"}}, call);
-      std::string error;
+      Message error;
       const auto content = read_file_ ? read_file_(std::string(file->value), error) : std::nullopt;
       if (!content) {
         fail(file->value_offset, file->value.size(),
-             fmt::format("cannot read '{}': {}", file->value, error),
+             Message("cannot read '{}': {}", file->value, error),
              "the path is relative to the topology file");
       }
       DurationSamples parsed = parse_samples(*content);
       if (!parsed.error.empty()) {
-        fail(file->value_offset, file->value.size(),
-             fmt::format("{}, {}", file->value, parsed.error), parsed.hint);
+        fail(file->value_offset, file->value.size(), Message("{}, {}", file->value, parsed.error),
+             parsed.hint);
       }
       values = std::move(parsed.values_s);
     }
@@ -315,7 +313,7 @@ class DistributionParser {
                                                      : parse_days(key);
       if (!days || (!hours_of_day && at_sign != std::string::npos)) {
         fail(call.begin, call.length, "expected arguments of the form period=distribution",
-             "write " + current_syntax_example());
+             write_hint(current_syntax_example()));
       }
       bool covers_a_minute = false;
       for_each_minute_of_week(hours_of_day.value_or(TimeOfDayRange{}), *days,
@@ -326,14 +324,14 @@ class DistributionParser {
                               });
       if (!covers_a_minute) {
         fail(call.begin, call.length,
-             fmt::format("'{}' never applies: earlier periods already cover all its hours", key),
-             "write " + format_call_with_first_argument(arguments, a));
+             Message("'{}' never applies: earlier periods already cover all its hours", key),
+             write_hint(format_call_with_first_argument(arguments, a)));
       }
       parts.push_back({key, parse_nested_distribution(a, depth)});
     }
     if (std::ranges::count(part_by_minute, kUnassigned) > 0) {
       fail(call.begin, call.length, "'hours' does not cover the whole week",
-           "write " + current_syntax_example());
+           write_hint(current_syntax_example()));
     }
     return by_time_of_week(std::move(parts), std::move(part_by_minute));
   }
@@ -350,7 +348,7 @@ class DistributionParser {
     }
     if (parts.size() < 2) {
       fail(call.begin, call.length, "'sum' needs at least two distributions",
-           "write " + current_syntax_example());
+           write_hint(current_syntax_example()));
     }
     return sum_of(std::move(parts));
   }
@@ -360,11 +358,11 @@ class DistributionParser {
                                        DistributionCallSpan call, std::size_t depth) {
     if (depth > 0) {
       fail(call.begin, call.length, "'by' cannot be nested inside another distribution",
-           "write " + current_syntax_example());
+           write_hint(current_syntax_example()));
     }
     if (arguments.size() != 2 || !arguments[0].key.empty() || !arguments[1].key.empty()) {
       fail(call.begin, call.length, "'by' takes a crew name and a distribution",
-           "write " + current_syntax_example());
+           write_hint(current_syntax_example()));
     }
     crew_name_ = arguments[0].value;
     return parse_nested_distribution(arguments[1], depth);
@@ -379,9 +377,9 @@ class DistributionParser {
         continue;
       }
       fail(call.begin, call.length,
-           fmt::format("'{}' accepts only these arguments, once each: {}",
-                       current_distribution_name_, fmt::join(allowed_keys, ", ")),
-           "write " + current_syntax_example());
+           Message("'{}' accepts only these arguments, once each: {}", current_distribution_name_,
+                   fmt::to_string(fmt::join(allowed_keys, ", "))),
+           write_hint(current_syntax_example()));
     }
   }
 
@@ -402,7 +400,7 @@ class DistributionParser {
       fail(scrape.value_offset, scrape.value.size(),
            "the alert never fires: with a scrape interval above 5min, samples go stale before the "
            "'for' duration ends",
-           "write 1min");
+           write_hint("1min"));
     }
     return make_alert_delay(rule);
   }
@@ -418,7 +416,7 @@ class DistributionParser {
     if (answers == nullptr || (misses != nullptr && (after == nullptr || otherwise == nullptr))) {
       fail(call.begin, call.length,
            "'on_call' requires 'answers'; with 'misses' it also requires 'after' and 'else'",
-           "write " + current_syntax_example());
+           write_hint(current_syntax_example()));
     }
     EscalationPolicy policy;
     policy.answer_time = parse_nested_distribution(*answers, depth);
@@ -451,9 +449,10 @@ class DistributionParser {
     const auto has_no_key = [](const DistributionArgument& a) { return a.key.empty(); };
     if (arguments.size() == count && std::ranges::all_of(arguments, has_no_key)) return;
     fail(call.begin, call.length,
-         fmt::format("'{}' takes {} positional {}", current_distribution_name_, count,
-                     count == 1 ? "argument" : "arguments"),
-         "write " + current_syntax_example());
+         Message({count == 1, "'{}' takes {} positional argument",
+                  "'{}' takes {} positional arguments"},
+                 current_distribution_name_, count),
+         write_hint(current_syntax_example()));
   }
 
   DistributionPtr parse_weibull(const std::vector<DistributionArgument>& arguments,

@@ -51,8 +51,8 @@ class BasicEventStructureFunction {
     }
     return true;
   }
-  std::string explain_outage(const std::vector<std::uint8_t>& up) {
-    const std::string reason = structure_function_.explain_outage(component_states(up));
+  Message explain_outage(const std::vector<std::uint8_t>& up) {
+    const Message reason = structure_function_.explain_outage(component_states(up));
     return reason.empty() ? quorum_.explain_quorum_loss(
                                 ComponentStates(component_states_.size(), 1), component_states_)
                           : reason;
@@ -183,11 +183,10 @@ void find_minimal_sets(const StructureFunction& function, const StructuralAnalys
   if (analysis.cut_sets.is_truncated)
     add_cuts_of_least_reliable(elements, is_available, options.max_cut_order, analysis.cut_sets);
   analysis.was_interrupted = analysis.cut_sets.was_interrupted;
-  std::map<std::int64_t, std::string> reasons;
+  std::map<std::int64_t, Message> reasons;
   for (const ElementSet& cut : analysis.cut_sets.sets) {
     if (cut.size() != 1) break;
-    std::string& reason =
-        reasons[unusable_votes.empty() ? cut.front() : unusable_votes[cut.front()]];
+    Message& reason = reasons[unusable_votes.empty() ? cut.front() : unusable_votes[cut.front()]];
     if (reason.empty()) {
       std::vector<std::uint8_t> up(n, 1);
       up[cut.front()] = 0;

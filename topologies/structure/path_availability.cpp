@@ -3,8 +3,6 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "topologies/structure/connectivity.hpp"
 #include "topologies/structure/quorum_roles.hpp"
 #include "topologies/structure/structure_function.hpp"
@@ -52,7 +50,7 @@ class RequestPathAvailabilityEvaluator {
   }
 
   /// True if each hop of `path` has enough members that can reach the previous and next hops.
-  bool is_available(const RequestPath& path, std::size_t client, std::string* reason) {
+  bool is_available(const RequestPath& path, std::size_t client, Message* reason) {
     if (reason == nullptr && !structure_function_.wiring().has_links)
       return is_available_without_network(path);
     std::vector<std::vector<std::set<std::size_t>>> alive;  // indexed by step, then by group
@@ -103,9 +101,8 @@ class RequestPathAvailabilityEvaluator {
       if (is_any_step ? std::none_of(alive[i].begin(), alive[i].end(), is_alive)
                       : !std::all_of(alive[i].begin(), alive[i].end(), is_alive)) {
         if (reason != nullptr && reason->empty()) {
-          *reason =
-              fmt::format("requests from '{}' have no network path through all required groups",
-                          topology_.components[client].name);
+          *reason = Message("requests from '{}' have no network path through all required groups",
+                            topology_.components[client].name);
         }
         return false;
       }
@@ -176,7 +173,7 @@ class RequestPathAvailabilityEvaluator {
   }
 
   /// Returns why too few members of the group can serve; empty if enough can.
-  std::string explain_too_few_members(std::size_t g, std::set<std::size_t> serving) {
+  Message explain_too_few_members(std::size_t g, std::set<std::size_t> serving) {
     if (prune_leaves_and_count_votes(g, serving, is_read_path_) >=
         min_reachable_members(g, is_read_path_))
       return {};
@@ -188,21 +185,22 @@ class RequestPathAvailabilityEvaluator {
       return never_leads_quorum(topology_, group, {false, c});
     };
     if (!usable.empty() && std::ranges::all_of(usable, never_leads))
-      return fmt::format("no remaining member of '{}' may lead", group.name);
+      return Message("no remaining member of '{}' may lead", group.name);
     if (group.spec.dynamic_quorum && !usable.empty())
-      return fmt::format("'{}' loses its quorum", group.name);
+      return Message("'{}' loses its quorum", group.name);
     if (count >= structure_function_.required_votes(g, is_read_path_))
-      return fmt::format("no member of '{}' can reach enough other members", group.name);
+      return Message("no member of '{}' can reach enough other members", group.name);
     const auto required = structure_function_.required_votes(g, is_read_path_);
     if (group.spec.votes) {
-      if (count == 0) return fmt::format("'{}' has no votes left", group.name);
-      return fmt::format("'{}' has only {} of the {} votes it needs", group.name, count, required);
+      if (count == 0) return Message("'{}' has no votes left", group.name);
+      return Message("'{}' has only {} of the {} votes it needs", group.name, count, required);
     }
     if (group.cut_set_model.members_per_set > 0)
-      return fmt::format("a mirror or parity set of '{}' has too few healthy disks", group.name);
-    if (count == 0) return fmt::format("'{}' has no healthy members", group.name);
-    return fmt::format("'{}' has only {} healthy member{} but needs {}", group.name, count,
-                       count == 1 ? "" : "s", required);
+      return Message("a mirror or parity set of '{}' has too few healthy disks", group.name);
+    if (count == 0) return Message("'{}' has no healthy members", group.name);
+    return Message({count == 1, "'{}' has only {} healthy member but needs {}",
+                    "'{}' has only {} healthy members but needs {}"},
+                   group.name, count, required);
   }
 
   /// True if the member `leaf` reaches enough peers for the group's majority and acknowledgements.
@@ -332,7 +330,7 @@ bool StructureFunction::client_reaches_enough_members(std::size_t g, bool for_re
 }
 
 bool StructureFunction::is_path_available(const RequestPath& path, const TerminalPredicates& state,
-                                          std::string* reason) const {
+                                          Message* reason) const {
   const std::function<bool(std::size_t, std::size_t)> reach = [&](std::size_t a, std::size_t b) {
     if (!wiring_->has_links) return true;
     return is_direct_attached(a) || is_direct_attached(b) || state.can_reach(a, b);
@@ -350,8 +348,8 @@ bool StructureFunction::is_path_available(const RequestPath& path, const Termina
     if (reason != nullptr) {
       const auto& client = topology_.components[service_.client_component];
       *reason = !service_.dependencies.empty() || !client.dependencies.empty()
-                    ? fmt::format("service '{}' loses a dependency", service_.name)
-                    : fmt::format("client '{}' is unavailable", client.name);
+                    ? Message("service '{}' loses a dependency", service_.name)
+                    : Message("client '{}' is unavailable", client.name);
     }
     return false;
   }
@@ -411,7 +409,7 @@ std::vector<std::uint8_t> StructureFunction::reachable_from_client(
   return reachable;
 }
 
-std::string StructureFunction::explain_outage(const ComponentStates& up) const {
+Message StructureFunction::explain_outage(const ComponentStates& up) const {
   if (network_) network_->update(up);
   const TerminalPredicates state{[&](std::size_t c) {
                                    return c == service_.client_component
@@ -420,7 +418,7 @@ std::string StructureFunction::explain_outage(const ComponentStates& up) const {
                                  },
                                  [&](std::size_t a, std::size_t b) { return (*network_)(a, b); }};
   for (const RequestPath& path : service_.paths) {
-    std::string reason;
+    Message reason;
     if (carries_load(service_, path) && !is_path_available(path, state, &reason)) return reason;
   }
   return {};

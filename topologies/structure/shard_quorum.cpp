@@ -2,8 +2,6 @@
 
 #include <set>
 
-#include <fmt/format.h>
-
 namespace nines {
 
 ShardPrimaryMajorityChecker::ShardPrimaryMajorityChecker(const StructureFunction& function)
@@ -32,8 +30,8 @@ ShardPrimaryMajorityChecker::ShardPrimaryMajorityChecker(const StructureFunction
   }
 }
 
-std::string ShardPrimaryMajorityChecker::explain_quorum_loss(const ComponentStates& before,
-                                                             const ComponentStates& after) const {
+Message ShardPrimaryMajorityChecker::explain_quorum_loss(const ComponentStates& before,
+                                                         const ComponentStates& after) const {
   for (const ShardSet& shards : shard_sets_) {
     const std::vector<std::uint8_t> was_reachable =
         structure_function_.reachable_from_client(shards.primary_candidates, before);
@@ -46,7 +44,7 @@ std::string ShardPrimaryMajorityChecker::explain_quorum_loss(const ComponentStat
     if (affected_shards.empty() ||
         2 * (shards.shard_count - affected_shards.size()) > shards.shard_count)
       continue;
-    return fmt::format(
+    return Message(
         "{} of the {} primaries of '{}' can be lost together, leaving no majority to promote a "
         "replica",
         affected_shards.size(), shards.shard_count, shards.name);

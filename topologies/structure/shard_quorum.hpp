@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "topologies/structure/structure_function.hpp"
 
 namespace nines {
@@ -18,8 +19,7 @@ class ShardPrimaryMajorityChecker {
   bool empty() const { return shard_sets_.empty(); }
   /// Returns a message if the simultaneous failures between `before` and `after` can take out half
   /// or more of the primaries, else "". Without failback, any member of a shard may be its primary.
-  std::string explain_quorum_loss(const ComponentStates& before,
-                                  const ComponentStates& after) const;
+  Message explain_quorum_loss(const ComponentStates& before, const ComponentStates& after) const;
 
  private:
   struct ShardSet {

@@ -6,8 +6,6 @@
 #include <map>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/interrupted.hpp"
 #include "engine/solve/combine.hpp"
 #include "models/catalogue/catalogue.hpp"
@@ -35,7 +33,7 @@ class StaticModelAssumptionChecker {
       : topology_(topology), structure_function_(function) {}
 
   /// Returns the violated assumptions as messages. Probabilities are valid only if there are none.
-  std::vector<std::string> find_violated_assumptions(const std::set<std::size_t>& components) {
+  std::vector<Message> find_violated_assumptions(const std::set<std::size_t>& components) {
     for (const std::size_t c : components) check_component(c);
     for (const RequestPath& path : structure_function_.service().paths) {
       for (const RequestStep& step : path.steps) {
@@ -51,30 +49,40 @@ class StaticModelAssumptionChecker {
     for (const TopologyExperiment& experiment : topology_.chaos_experiments) {
       if (!experiment.target_group) {
         add_ignored_spof(
-            fmt::format("chaos experiments on '{}' can cause outages", experiment.target_names));
+            Message("chaos experiments on '{}' can cause outages", experiment.target_names));
       }
     }
     for (const PlannedWork& work : topology_.planned_work) {
-      add_violation(fmt::format("maintenance '{}' takes members of '{}' out of service", work.name,
-                                work.target_names));
-      if (work.spec.bad)
-        add_ignored_spof(fmt::format("'{}' can deploy a faulty version", work.name));
+      add_violation(Message("maintenance '{}' takes members of '{}' out of service", work.name,
+                            work.target_names));
+      if (work.spec.bad) add_ignored_spof(Message("'{}' can deploy a faulty version", work.name));
     }
-    return {violations_.begin(), violations_.end()};
+    return sorted_messages(violations_);
   }
 
   /// Returns the outage causes that cut sets miss. Call `find_violated_assumptions` first.
-  const std::set<std::string>& ignored_outage_causes() const { return ignored_outage_causes_; }
+  std::vector<Message> ignored_outage_causes() const {
+    return sorted_messages(ignored_outage_causes_);
+  }
   bool has_spof_missed_by_cut_sets() const { return has_ignored_spof_; }
 
  private:
-  void add_violation(std::string description) { violations_.insert(std::move(description)); }
-  void add_ignored_outage_cause(const std::string& description) {
-    ignored_outage_causes_.insert(description);
+  using MessagesByText = std::map<std::string, Message>;
+  static std::vector<Message> sorted_messages(const MessagesByText& by_text) {
+    std::vector<Message> messages;
+    for (const auto& [text, message] : by_text) messages.push_back(message);
+    return messages;
+  }
+
+  void add_violation(const Message& description) {
+    violations_.emplace(description.english(), description);
+  }
+  void add_ignored_outage_cause(const Message& description) {
+    ignored_outage_causes_.emplace(description.english(), description);
     add_violation(description);
   }
 
-  void add_ignored_spof(const std::string& description) {
+  void add_ignored_spof(const Message& description) {
     has_ignored_spof_ = true;
     add_ignored_outage_cause(description);
   }
@@ -103,9 +111,9 @@ class StaticModelAssumptionChecker {
       if (!can_fail || !is_deterministic) continue;
       if (!first_name.empty()) {
         add_violation(
-            fmt::format("'{}' and '{}' have fixed failure and repair times, so whether their "
-                        "failures overlap depends on their ages",
-                        first_name, component.name));
+            Message("'{}' and '{}' have fixed failure and repair times, so whether their "
+                    "failures overlap depends on their ages",
+                    first_name, component.name));
         return;
       }
       first_name = component.name;
@@ -128,9 +136,9 @@ class StaticModelAssumptionChecker {
       const TopologyGroup& group = topology_.groups[g];
       if (count < 2 || !group.policy->has_active_standby_roles) continue;
       add_ignored_outage_cause(
-          fmt::format("'{}' is on several request paths and does not fail over while any of them "
-                      "can still use its active member",
-                      group.name));
+          Message("'{}' is on several request paths and does not fail over while any of them "
+                  "can still use its active member",
+                  group.name));
     }
   }
 
@@ -149,11 +157,11 @@ class StaticModelAssumptionChecker {
   void check_component(std::size_t c) {
     const TopologyComponent& component = topology_.components[c];
     if (!component.repair_preconditions_by_mode.empty()) {
-      add_violation(fmt::format("repairs of '{}' depend on other components", component.name));
+      add_violation(Message("repairs of '{}' depend on other components", component.name));
     }
     for (const FailureSpec& entry : component.failure_modes()) {
       if (entry.replaced) {
-        add_ignored_spof(fmt::format("'{}' is down during preventive replacement", component.name));
+        add_ignored_spof(Message("'{}' is down during preventive replacement", component.name));
       }
       if (!entry.time_to_repair.crew.empty())
         add_violation("repairs wait for operators to respond");
@@ -164,15 +172,15 @@ class StaticModelAssumptionChecker {
         if (crew.is_paged_or_has_non_repair_tasks)
           add_violation("repairs wait for operators to respond");
         if (crew.spec.spares)
-          add_violation(fmt::format("repairs can wait for crew '{}' to get spares", crew_name));
+          add_violation(Message("repairs can wait for crew '{}' to get spares", crew_name));
         if (*crew.spec.size < static_cast<double>(count_failure_modes_repaired_by(crew_name))) {
-          add_violation(fmt::format("repairs can queue for crew '{}'", crew_name));
+          add_violation(Message("repairs can queue for crew '{}'", crew_name));
         }
       }
     }
     check_dependencies(component, component.spec->dependencies.reserve);
     if (!component.candidate_hosts.empty())
-      add_violation(fmt::format("'{}' takes time to move to another host", component.name));
+      add_violation(Message("'{}' takes time to move to another host", component.name));
     if (!component.candidate_hosts.empty() && component.spec->runs_on->has_required_rule())
       add_ignored_outage_cause("required placement rules can leave a component without a host");
     for (const std::size_t host : component.candidate_hosts) {
@@ -182,8 +190,8 @@ class StaticModelAssumptionChecker {
     if (!component.spec->restart) return;
     for (const std::size_t other : structure_function_.component_and_its_domains(c)) {
       if (other != c && !topology_.components[other].failure_modes().empty()) {
-        add_violation(fmt::format("'{}' takes time to restart after its failure domain recovers",
-                                  component.name));
+        add_violation(Message("'{}' takes time to restart after its failure domain recovers",
+                              component.name));
         return;
       }
     }
@@ -192,21 +200,21 @@ class StaticModelAssumptionChecker {
   void check_group(std::size_t g) {
     const TopologyGroup& group = topology_.groups[g];
     if (group.spec.mistakes) {
-      add_ignored_spof(fmt::format("human error in '{}' can cause outages", group.name));
+      add_ignored_spof(Message("human error in '{}' can cause outages", group.name));
     }
     for (const TopologyExperiment& experiment : topology_.chaos_experiments) {
       if (experiment.target_group == g)
-        add_ignored_spof(fmt::format("chaos experiments on '{}' can cause outages", group.name));
+        add_ignored_spof(Message("chaos experiments on '{}' can cause outages", group.name));
     }
     if (group.policy->is_look_aside_cache) return;  // requests bypass a failed cache
-    for (const std::string& description : group.cut_set_model.independence_violations) {
-      add_violation(fmt::format("'{}': {}", group.name, description));
+    for (const Message& description : group.cut_set_model.independence_violations) {
+      add_violation(Message("'{}': {}", group.name, description));
     }
-    for (const std::string& description : group.cut_set_model.effects_outside_cut_sets) {
-      add_ignored_outage_cause(fmt::format("'{}': {}", group.name, description));
+    for (const Message& description : group.cut_set_model.effects_outside_cut_sets) {
+      add_ignored_outage_cause(Message("'{}': {}", group.name, description));
     }
-    for (const std::string& description : group.cut_set_model.untested_outage_causes) {
-      add_ignored_spof(fmt::format("'{}': {}", group.name, description));
+    for (const Message& description : group.cut_set_model.untested_outage_causes) {
+      add_ignored_spof(Message("'{}': {}", group.name, description));
     }
     for (const ComponentOrGroupRef ref : group.members) {
       if (ref.is_group) check_group(ref.index);
@@ -217,8 +225,7 @@ class StaticModelAssumptionChecker {
   template <class Entry>
   void check_dependencies(const Entry& entry, const TimeField& reserve) {
     if (reserve) {
-      add_violation(
-          fmt::format("'{}' rides through short outages of its dependencies", entry.name));
+      add_violation(Message("'{}' rides through short outages of its dependencies", entry.name));
     }
     for (const AnyOfDependency& clause : entry.dependencies) {
       for (const ComponentOrGroupRef ref : clause) {
@@ -229,8 +236,8 @@ class StaticModelAssumptionChecker {
 
   const Topology& topology_;
   const StructureFunction& structure_function_;
-  std::set<std::string> violations_;
-  std::set<std::string> ignored_outage_causes_;
+  MessagesByText violations_;
+  MessagesByText ignored_outage_causes_;
   std::map<std::string, std::size_t> mode_count_by_crew_;
   bool has_ignored_spof_ = false;
 };
@@ -451,8 +458,8 @@ void adopt_simulated_spofs(const std::vector<SimulatedSpof>& simulated,
     const std::string& name = analysis.basic_events[spof.basic_event_index].name;
     if (unmatched.erase(name) > 0) return false;
     analysis.outage_causes_outside_analysis.push_back(
-        fmt::format("losing '{}' can cause an outage in a state other than the initial one: {}",
-                    name, spof.reason));
+        Message("losing '{}' can cause an outage in a state other than the initial one: {}", name,
+                spof.reason));
     analysis.has_spof_outside_analysis = true;
     return true;
   });
@@ -466,7 +473,7 @@ void adopt_simulated_spofs(const std::vector<SimulatedSpof>& simulated,
     make_singleton_cut(element, analysis);
     if (!analysis.why_no_probabilities.empty()) continue;
     analysis.why_no_probabilities.push_back(
-        fmt::format("no other component takes over when '{}' fails", name));
+        Message("no other component takes over when '{}' fails", name));
   }
 }
 
@@ -492,7 +499,7 @@ void find_basic_events(const StructureFunction& function, const std::set<std::si
   analysis.events_with_failure_data_count = analysis.basic_events.size();
   for (const BasicEvent& element : analysis.basic_events) {
     if (element.common_cause_victims.empty()) continue;
-    analysis.why_no_probabilities.push_back(fmt::format(
+    analysis.why_no_probabilities.push_back(Message(
         "'{}' is a common-cause failure of several components, which are repaired separately",
         element.name));
   }
@@ -538,8 +545,7 @@ StructuralAnalysis analyse_structure(const Topology& topology, std::size_t servi
   const std::set<std::size_t> relevant = relevant_components(function);
   StaticModelAssumptionChecker checker(topology, function);
   analysis.why_no_probabilities = checker.find_violated_assumptions(relevant);
-  analysis.outage_causes_outside_analysis.assign(checker.ignored_outage_causes().begin(),
-                                                 checker.ignored_outage_causes().end());
+  analysis.outage_causes_outside_analysis = checker.ignored_outage_causes();
   analysis.has_spof_outside_analysis = checker.has_spof_missed_by_cut_sets();
   find_basic_events(function, relevant, options, analysis);
   find_minimal_sets(function, options, analysis);

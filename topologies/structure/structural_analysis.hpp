@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "engine/solve/minimal_sets.hpp"
 #include "topologies/structure/maintenance_windows.hpp"
 
@@ -19,7 +20,7 @@ namespace nines {
 struct SimulatedSpof {
   std::size_t component = 0;
   std::string name;  ///< same format as `BasicEvent::name`
-  std::string reason;
+  Message reason;
 };
 
 struct StructuralAnalysisOptions {
@@ -69,7 +70,7 @@ struct Importance {
 
 struct Spof {
   std::uint32_t basic_event_index = 0;
-  std::string reason;  ///< for example, "'web' has only 1 healthy member but needs 2"
+  Message reason;  ///< for example, "'web' has only 1 healthy member but needs 2"
 };
 
 struct StructuralAnalysis {
@@ -86,11 +87,11 @@ struct StructuralAnalysis {
 
   /// Causes of outages that the analysis does not cover, such as "a bad 'release'". If there are
   /// any, cut sets may be missing.
-  std::vector<std::string> outage_causes_outside_analysis;
+  std::vector<Message> outage_causes_outside_analysis;
   /// True if one of the `ignored_outage_causes` can take the service down without a second failure.
   bool has_spof_outside_analysis = false;
   /// Why probabilities were not computed: "repairs wait for the crew 'ops'". Empty if they were.
-  std::vector<std::string> why_no_probabilities;
+  std::vector<Message> why_no_probabilities;
   double unavailability_low = 0.0;  ///< the two bounds are equal unless the BDD was truncated
   double unavailability_high = 0.0;
   std::optional<double> outages_per_s;

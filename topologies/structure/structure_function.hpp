@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "topologies/structure/wiring.hpp"
 
 namespace nines {
@@ -35,7 +36,7 @@ class StructureFunction {
 
   bool is_available(const ComponentStates& up) const;
   /// Returns why the service is down, as a sentence for the user; empty if it is available.
-  std::string explain_outage(const ComponentStates& up) const;
+  Message explain_outage(const ComponentStates& up) const;
 
   /// Returns a flag for each of `components`: 1 if it is usable and the client can reach it.
   std::vector<std::uint8_t> reachable_from_client(const std::vector<std::size_t>& components,
@@ -112,7 +113,7 @@ class StructureFunction {
   void add_group_terminals(std::size_t group);
   void add_dependency_terminals(std::size_t source, const std::vector<AnyOfDependency>& clauses);
   bool is_path_available(const RequestPath& path, const TerminalPredicates& state,
-                         std::string* reason) const;
+                         Message* reason) const;
   bool is_single_group_path(const RequestPath& path) const;
   bool client_reaches_enough_members(std::size_t group, bool for_reads,
                                      const TerminalPredicates& state) const;

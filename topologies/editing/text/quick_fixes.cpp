@@ -21,7 +21,7 @@ struct FixCandidate {
 using FixCandidates = std::vector<FixCandidate>;
 
 bool message_contains(const Diagnostic& problem, const char* phrase) {
-  return problem.message.find(phrase) != std::string::npos;
+  return problem.message.english().find(phrase) != std::string::npos;
 }
 
 KeyPath path_prefix(const KeyPath& path, std::size_t length) {
@@ -83,8 +83,9 @@ void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& pa
   static const std::regex kKeyValuePattern(
       "^write ([\\w.-]+): (.+?)(?:, or .*|; .*|, as .*| in (\\w+)(?: '(.+)')?| in .*)?$");
   static const std::regex kValuePattern("^write (.+?)(?:, .*| or .*)?$");
+  const std::string hint = problem.hint.english();
   std::smatch match;
-  if (std::regex_search(problem.hint, match, kKeyValuePattern)) {
+  if (std::regex_search(hint, match, kKeyValuePattern)) {
     const std::string key = match[1];
     const std::string value = match[2];
     std::vector<KeyPath> map_paths;
@@ -100,8 +101,8 @@ void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& pa
       candidates.push_back({QuickFix::Kind::set_value, subject,
                             [=](EditableYamlText& edit) { return edit.set(key_path, value); }});
     }
-  } else if (std::regex_search(problem.hint, match, kSuggestionPattern) ||
-             std::regex_search(problem.hint, match, kValuePattern)) {
+  } else if (std::regex_search(hint, match, kSuggestionPattern) ||
+             std::regex_search(hint, match, kValuePattern)) {
     const std::string replacement = match[1];
     candidates.push_back(
         {QuickFix::Kind::set_value, replacement, [=, span = problem.span](EditableYamlText& edit) {
@@ -140,7 +141,7 @@ void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const Yam
   }
 }
 
-bool has_message(const std::vector<Diagnostic>& problems, const std::string& message) {
+bool has_message(const std::vector<Diagnostic>& problems, const Message& message) {
   return std::ranges::find(problems, message, &Diagnostic::message) != problems.end();
 }
 
@@ -167,8 +168,9 @@ bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadRes
 /// Applies the hint of a syntax error, such as a missing bracket, if the design is then valid.
 std::optional<QuickFix> fix_syntax_error(const LoadResult& loaded, const Diagnostic& problem) {
   constexpr std::string_view kPrefix = "write ";
-  if (!problem.hint.starts_with(kPrefix)) return std::nullopt;
-  const std::string replacement = problem.hint.substr(kPrefix.size());
+  const std::string hint = problem.hint.english();
+  if (!hint.starts_with(kPrefix)) return std::nullopt;
+  const std::string replacement = hint.substr(kPrefix.size());
   EditableYamlText edit(loaded.source.text());
   if (!edit.replace_text_range(problem.span.begin, problem.span.end, replacement))
     return std::nullopt;
@@ -181,7 +183,7 @@ std::optional<QuickFix> fix_syntax_error(const LoadResult& loaded, const Diagnos
 /// Returns true if the hint lists examples that have nothing to do with what the user typed.
 bool hint_only_lists_examples(const LoadResult& loaded, const Diagnostic& problem) {
   static const std::regex kExamples("^write [^:]* or [^:]*$");
-  return std::regex_match(problem.hint, kExamples) &&
+  return std::regex_match(problem.hint.english(), kExamples) &&
          loaded.source.text_at(problem.span).find_first_of("0123456789") == std::string_view::npos;
 }
 

@@ -26,12 +26,12 @@ std::string unused_name(const YamlValue& root, const std::string& stem) {
   }
 }
 
-std::string validation_error_for_new_name(const YamlValue& root, const std::string& name) {
+Message validation_error_for_new_name(const YamlValue& root, const std::string& name) {
   if (name.empty()) return "the name must not be empty";
   if (name.find_first_of(" \t\n/\\:*?[]{},#'\"") != std::string::npos) {
     return "a name must not contain spaces, quotes or any of / \\ : * ? [ ] { } , #";
   }
-  if (locate_entry(root, name)) return fmt::format("the name '{}' is already in use", name);
+  if (locate_entry(root, name)) return Message("the name '{}' is already in use", name);
   return {};
 }
 

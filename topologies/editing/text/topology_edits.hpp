@@ -23,7 +23,7 @@ std::map<std::string, std::vector<std::string>> members_by_group(const Topology&
 /// Returns the first of "stem-1", "stem-2", … that no element uses.
 std::string unused_name(const YamlValue& root, const std::string& stem);
 /// Returns an error message if `name` is invalid or already in use, and "" otherwise.
-std::string validation_error_for_new_name(const YamlValue& root, const std::string& name);
+Message validation_error_for_new_name(const YamlValue& root, const std::string& name);
 
 /// Each edit below returns false if it cannot be applied. Discard `edit` then: it may be half done.
 
