@@ -6,7 +6,6 @@ set(CMAKE_AUTORCC ON)
 add_library(nines_charts STATIC
   charts/chart_view.cpp
   charts/chart_view.hpp
-  style/phrases.cpp
   style/theme.cpp
   style/formatting.cpp)
 target_link_libraries(nines_charts PUBLIC nines_report Qt6::Widgets Qt6::Charts Qt6::Svg
@@ -18,24 +17,18 @@ target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 file(GLOB sources CONFIGURE_DEPENDS canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
   results/*.?pp review/*.?pp start/*.?pp window/*.?pp work/*.?pp)
-list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|formatting)\\.")  # of the charts
+list(FILTER sources EXCLUDE REGEX "/style/(theme|formatting)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} charts/painted_plot.cpp icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.
 if(Qt6LinguistTools_FOUND)
-  set(compiled)
-  foreach(name nines_ko library_ko)
-    set(qm ${CMAKE_CURRENT_BINARY_DIR}/${name}.qm)
-    add_custom_command(OUTPUT ${qm}
-      COMMAND Qt6::lrelease -silent ${CMAKE_CURRENT_SOURCE_DIR}/translations/${name}.ts -qm ${qm}
-      DEPENDS translations/${name}.ts)
-    list(APPEND compiled ${qm})
-  endforeach()
+  set(qm ${CMAKE_CURRENT_BINARY_DIR}/nines_ko.qm)
+  add_custom_command(OUTPUT ${qm}
+    COMMAND Qt6::lrelease -silent ${CMAKE_CURRENT_SOURCE_DIR}/translations/nines_ko.ts -qm ${qm}
+    DEPENDS translations/nines_ko.ts)
   qt_add_resources(nines_gui translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR}
-    FILES ${compiled})
-  qt_add_resources(nines_gui phrases PREFIX /translations BASE translations
-    FILES translations/phrases_ko.txt)
+    FILES ${qm})
 else()
   message(STATUS "qt6-tools-dev or qt6-l10n-tools is missing: nines-gui will be in English only")
 endif()

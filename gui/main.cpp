@@ -31,7 +31,8 @@ constexpr int kBadInputExitCode = 3;
 QString buffer_pipe(const QString& path) {
   const nines::TextFile input = nines::read_text_file(path.toStdString(), nines::kMaxImportBytes);
   if (input.size_bytes > nines::kMaxImportBytes)
-    throw std::runtime_error(nines::too_large_to_import_message(nines::kMaxImportBytes));
+    throw nines::Error<std::runtime_error>(
+        nines::too_large_to_import_message(nines::kMaxImportBytes));
   const int descriptor = memfd_create("stdin", MFD_CLOEXEC);
   QFile file;
   if (!file.open(descriptor, QIODevice::WriteOnly) ||

@@ -64,6 +64,13 @@ add_library(nines_lesson STATIC ${sources})
 target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_cold)
 
 # Text, JSON, CSV, HTML and SVG, for the command line and the GUI.
+file(READ report/format/korean.po korean)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS report/format/korean.po)
+configure_file(report/format/nines_korean.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_korean.hpp
+  @ONLY)
+# A file of its own, so that a new translation recompiles little. Its text is one long literal.
+set_source_files_properties(report/format/korean.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+  COMPILE_OPTIONS -Wno-overlength-strings)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS report/*.cpp)
 add_library(nines_report STATIC ${sources})
 target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_cold)

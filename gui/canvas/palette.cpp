@@ -93,11 +93,11 @@ void Palette::populate() {
              tr("Ready-made group with typical failure, detection and failover times"));
   };
   const auto add_kind = [&](const QString& label, const std::string& name) {
-    add_item(label, to_qstring(name), to_qstring(name),
-             translate_message(
-                 std::ranges::find(all_component_kinds(), name, [](const ComponentKind& k) {
-                   return k.schema.name;
-                 })->schema.help));
+    add_item(
+        label, to_qstring(name), to_qstring(name),
+        translate_text(std::ranges::find(all_component_kinds(), name, [](const ComponentKind& k) {
+                         return k.schema.name;
+                       })->schema.help));
   };
   add_heading(tr("Templates"));
   add_template(tr("Balancer pair"), "load-balancer-pair", "load_balancer");
@@ -110,7 +110,7 @@ void Palette::populate() {
   add_kind(tr("Switch"), "switch");
   add_kind(tr("Storage"), "storage");
   for (const ComponentKind& kind : all_component_kinds()) {
-    const QString label = translate_message(kind.schema.name).replace('_', ' ');
+    const QString label = translate_text(kind.schema.name).replace('_', ' ');
     if (shows_all_component_kinds_ && section_for_kind(kind) == "components" &&
         !listed_kinds.contains(to_qstring(kind.schema.name)))
       add_kind(label.left(1).toUpper() + label.mid(1), kind.schema.name);

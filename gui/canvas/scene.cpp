@@ -67,7 +67,7 @@ void CanvasScene::on_document_changed() {
   }
   for (const Diagnostic& d : document_.load_result().errors_or_warnings()) {
     add_number(d.span.begin);
-    add_token(d.message);
+    add_token(d.message.english());
   }
   for (const std::size_t c : document_.load_result().unreachable_replicas) add_number(c);
   if (signature == drawn_content_signature_) return;
@@ -85,10 +85,10 @@ void CanvasScene::mark_problems() {
       set_status_mark(to_qstring(path[1]), {StatusMark::Style::warning, {}, message});
     }
     if (path.size() < 2 || path[0] != "components" || diagnostic.is_warning) continue;
-    std::string range_error;
+    Message range_error;
     const std::vector<std::string> names = expand_name_range(path[1], range_error);
     const auto is_named = [&](const std::string& name) {
-      return diagnostic.message.find("'" + name + "'") != std::string::npos;
+      return diagnostic.message.english().find("'" + name + "'") != std::string::npos;
     };
     for (const std::string& name : names) {
       if (is_named(name) || std::ranges::none_of(names, is_named))

@@ -316,7 +316,7 @@ void ComparePage::add_design_from_file(const QString& path) {
     const QString name = to_qstring(loaded.topology->name);
     add_design(name, loaded.topology, portable_design_text(loaded));
   } catch (const std::exception& error) {
-    Q_EMIT status_message(translate_message(error.what()));
+    Q_EMIT status_message(translate_message(message_of(error)));
   }
 }
 

@@ -102,7 +102,7 @@ void add_what_if_actions(QMenu& menu, const Document& document, const QString& e
           [components, name = entry.name](const LoadResult& design) {
             return with_failure_modes_from_catalogue(design, components, name);
           })
-          ->setToolTip(translate_message(entry.description));
+          ->setToolTip(translate_text(entry.description));
     }
   }
   const bool has_one_replicated_group = replicated_groups_of(topology, "").size() == 1;

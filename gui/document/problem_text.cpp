@@ -1,12 +1,11 @@
 #include "gui/document/problem_text.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
-#include "gui/style/phrases.hpp"
 #include "topologies/editing/text/element_entries.hpp"
 
 namespace nines::gui {
@@ -42,6 +41,29 @@ const std::map<std::string, const char*>& field_labels_by_key() {
   return kLabels;
 }
 
+bool is_key(const QString& word) {
+  const auto is_key_letter = [](QChar c) { return (c >= 'a' && c <= 'z') || c == '_'; };
+  return !word.isEmpty() && std::ranges::all_of(word, is_key_letter);
+}
+
+bool has_any_of(const QString& text, const QString& characters) {
+  return std::ranges::any_of(characters, [&](QChar c) { return text.contains(c); });
+}
+
+bool has_yaml_or_command(const QString& hint) {
+  const qsizetype write = hint.indexOf("write ");
+  return has_any_of(hint, "{[") || (write >= 0 && hint.indexOf(": ", write) >= 0) ||
+         hint.contains("nines ") || hint.contains(" --");
+}
+
+/// Returns the YAML that `hint` says to write, or "" if the hint asks for more than that.
+QString yaml_to_write(const Message& hint) {
+  const std::string_view pattern = hint.pattern();
+  const bool is_only_yaml = pattern == "write {}" || pattern.starts_with("write {}; ") ||
+                            pattern.starts_with("write {}, ");
+  return is_only_yaml ? to_qstring(hint.argument(0)) : QString();
+}
+
 }  // namespace
 
 QString field_label(const std::string& key) {
@@ -52,28 +74,25 @@ QString field_label(const std::string& key) {
 
 QString problem_message(const LoadResult& design, const Diagnostic& problem) {
   QString message = translate_message(problem.message);
-  if (problem.message.starts_with("unknown ")) return message;  // it must quote what was typed
-  static const QRegularExpression kQuotedWord("'([a-z_]+)'");
-  for (auto words = kQuotedWord.globalMatch(to_qstring(problem.message)); words.hasNext();) {
-    const std::string key = to_utf8(words.next().captured(1));
-    const QString quoted_key = "'" + to_qstring(key) + "'";
-    if (field_label(key) == to_qstring(key) || locate_entry(design.root, key)) continue;
-    message = replace_word_and_particle(message, quoted_key, "'" + field_label(key) + "'");
+  const QString english = to_qstring(problem.message.english());
+  if (english.startsWith("unknown ")) return message;  // it must quote what was typed
+  for (const QString& word : english.split('\'')) {
+    const std::string key = to_utf8(word);
+    if (!is_key(word) || field_label(key) == word || locate_entry(design.root, key)) continue;
+    message = replace_word_and_particle(message, "'" + word + "'", "'" + field_label(key) + "'");
   }
   return message;
 }
 
 QString problem_hint(const LoadResult& design, const Diagnostic& problem) {
-  static const QRegularExpression kSetsOneKey(R"(^write (\w+): ([^{}\[\]:;,]+?)(?:[;,] [^:]*)?$)");
-  static const QRegularExpression kHasYamlOrCommand(
-      R"([{\[]|write .*\w: |\bnines [a-z]|\s--[a-z])");
-  const QString hint = to_qstring(problem.hint);
   const bool is_syntax_error = design.root.kind != YamlValue::Kind::map;
-  if (is_syntax_error || !hint.contains(kHasYamlOrCommand)) return translate_message(problem.hint);
-  const QRegularExpressionMatch match = kSetsOneKey.match(hint);
-  if (!match.hasMatch() || match.captured(2).contains(" in ")) return {};
-  return ProblemText::tr("For example, set '%1' to %2.")
-      .arg(field_label(to_utf8(match.captured(1))), match.captured(2));
+  if (is_syntax_error || !has_yaml_or_command(to_qstring(problem.hint.english())))
+    return translate_message(problem.hint);
+  const QString yaml = yaml_to_write(problem.hint);
+  const QString key = yaml.section(": ", 0, 0);
+  const QString value = yaml.section(": ", 1);
+  if (!is_key(key) || value.isEmpty() || has_any_of(value, "{}[]:;,")) return {};
+  return ProblemText::tr("For example, set '%1' to %2.").arg(field_label(to_utf8(key)), value);
 }
 
 }  // namespace nines::gui

@@ -57,7 +57,7 @@ QString Problems::hint(std::size_t problem_index) const {
   const QuickFix* const fix = fix_of(problem_index);
   const Diagnostic& problem = diagnostics_[problem_index];
   const bool is_on_button =
-      fix != nullptr && problem.hint == "write " + fix->written_or_removed_text;
+      fix != nullptr && problem.hint == write_hint(fix->written_or_removed_text);
   return is_on_button ? QString() : problem_hint(document_.load_result(), problem);
 }
 

@@ -55,7 +55,7 @@ ElementFormSpec make_form_spec(const Topology& topology, const std::string& sect
       form.settings = g.source.get();
       if (g.policy == nullptr) break;
       form.schema = non_owning_ptr(g.policy->schema);
-      form.element_kind_label = translate_message(g.policy->schema.name).replace('_', '-');
+      form.element_kind_label = translate_text(g.policy->schema.name).replace('_', '-');
       break;
     }
   } else if (section == "services") {
@@ -80,7 +80,7 @@ ElementFormSpec make_form_spec(const Topology& topology, const std::string& sect
       form.settings = c.source.get();
       if (section == "components") form.schema = common_component_schema(topology, c.kind, names);
       form.element_kind_label =
-          c.kind == nullptr ? QString() : translate_message(c.kind->schema.name).replace('_', ' ');
+          c.kind == nullptr ? QString() : translate_text(c.kind->schema.name).replace('_', ' ');
       break;
     }
   }

@@ -41,7 +41,7 @@ DistributionPtr try_parse_distribution(const Parameter& p, const std::string& va
     return mean.value && *mean.value > 0 ? exponential(*mean.value) : nullptr;
   }
   return parse_distribution(value,
-                            [](const std::string&, std::string& error) {
+                            [](const std::string&, Message& error) {
                               error = "";
                               return std::optional<std::string>();
                             })
@@ -416,7 +416,7 @@ void PropertySheet::add_entry_rows(QTreeWidgetItem& row, const Parameter& p, con
     add_rows(entry, *p.nested_schema, entry_path, settings_of_entry(resolved, name));
     entry->setExpanded(true);
   }
-  add_row(&row, tr("+ add %1").arg(translate_message(p.nested_schema->name)),
+  add_row(&row, tr("+ add %1").arg(translate_text(p.nested_schema->name)),
           {path, &p, p.nested_schema.get()})
       ->setForeground(0, theme_of(palette()).accent);
   row.setText(1, names.empty() ? QString() : QString::number(names.size()));
@@ -587,7 +587,7 @@ void PropertySheet::write_value(const KeyPath& path, ValueType type, const QStri
 void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
   const RowInfo info = row_info(row);
   if (info.parameter->type == ValueType::list) {
-    apply_to_selection(tr("Add %1").arg(translate_message(info.new_entry_schema->name)), info.path,
+    apply_to_selection(tr("Add %1").arg(translate_text(info.new_entry_schema->name)), info.path,
                        [](EditableYamlText& edit, const KeyPath& key_path) {
                          return edit.append(key_path, "{}");
                        });
@@ -595,12 +595,11 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
   }
   bool accepted = false;
   const QString name =
-      QInputDialog::getText(this, tr("Add %1").arg(translate_message(info.new_entry_schema->name)),
+      QInputDialog::getText(this, tr("Add %1").arg(translate_text(info.new_entry_schema->name)),
                             tr("Name:"), QLineEdit::Normal, {}, &accepted)
           .trimmed();
   if (!accepted || name.isEmpty()) return;
-  if (const std::string error = validation_error_for_new_name({}, name.toStdString());
-      !error.empty()) {
+  if (const Message error = validation_error_for_new_name({}, name.toStdString()); !error.empty()) {
     help_browser_->setHtml(translate_message(error).toHtmlEscaped());
     return;
   }
@@ -639,7 +638,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
     return;
   }
   QString html = QStringLiteral("<p><b>%1</b></p><p>%2</p><p>")
-                     .arg(to_qstring(p->key), translate_message(p->help).toHtmlEscaped());
+                     .arg(to_qstring(p->key), translate_text(p->help).toHtmlEscaped());
   if (!has_children(*p)) html += translate_message(describe_expected_value(*p)).toHtmlEscaped();
   if (p->type == ValueType::quantity || p->type == ValueType::mean_time ||
       p->type == ValueType::distribution) {
@@ -652,7 +651,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
   if (!p->default_text.empty()) {
     html += "<br/>" + tr("Default: %1 (%2)")
                           .arg(to_qstring(p->default_text).toHtmlEscaped(),
-                               translate_message(p->default_rationale).toHtmlEscaped());
+                               translate_text(p->default_rationale).toHtmlEscaped());
   }
   if (!row->toolTip(1).isEmpty()) {
     html += QStringLiteral("</p><p style=\"color:%1\">%2")

@@ -387,7 +387,7 @@ void ShortPropertyForm::add_price_rows(const TopologyComponent& component,
       std::vector<std::string> names{name};
       if (edits_all_in_name_range_ && location.name_range_size > 1 &&
           !is_one_to_many_link(location)) {
-        std::string range_error;
+        Message range_error;
         names = expand_name_range((location.section == "domains" ? "domain:" : "") + location.key,
                                   range_error);
       }
@@ -491,7 +491,7 @@ void ShortPropertyForm::add_component_rows(std::size_t c, const YamlEntryLocatio
             component.kind == nullptr ? QString()
             : component.has_network_role(NetworkRole::domain)
                 ? tr("failure domain")
-                : translate_message(component.kind->schema.name).replace('_', ' '));
+                : translate_text(component.kind->schema.name).replace('_', ' '));
   if (component.has_network_role(NetworkRole::client) || !component.source) return;
   if (is_single && (component.is_network_node() || is_rack(component))) add_location_row(component);
   if (is_single && component.is_network_node()) add_membership_row(c);

@@ -267,7 +267,6 @@ void LessonPanel::reveal_next_hint() {
 }
 
 void LessonPanel::record_attempt(const StudentStepAttempt& attempt, Grade grade) {
-  if (!grade.load_error.empty()) grade.load_error = to_utf8(translate_message(grade.load_error));
   StudentStepAttempt& recorded = progress_->current_attempt();
   if (!recorded.saw_solution && !earns_point(recorded, progress_->current_grade())) {
     recorded = {{},

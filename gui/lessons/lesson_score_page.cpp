@@ -121,7 +121,7 @@ void LessonScorePage::save_with_dialog(const QString& title, const QString& exte
     progress_->all_attempts_saved = true;
     status_label_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
-    status_label_->setText(translate_message(error.what()));
+    status_label_->setText(translate_message(message_of(error)));
   }
 }
 

@@ -53,7 +53,7 @@ QString describe_option_error(const DesignOptionError& error) {
       return Planning::tr("Enter the values to compare, separated by commas.");
     case DesignOptionError::Kind::invalid_size:
       return Planning::tr("“%1” is not a whole number from 1 to %2.")
-          .arg(value, to_qstring(error.detail));
+          .arg(value, translate_message(error.detail));
     case DesignOptionError::Kind::cannot_resize:
       return Planning::tr("This group cannot have %1 members.").arg(value);
     case DesignOptionError::Kind::cannot_switch_replication:
@@ -69,7 +69,7 @@ QString describe_option_error(const DesignOptionError& error) {
       break;
   }
   return Planning::tr("The options make more than %1 designs. Turn some off, or list fewer values.")
-      .arg(to_qstring(error.detail));
+      .arg(translate_message(error.detail));
 }
 
 }  // namespace

@@ -53,8 +53,7 @@ PlanPage::PlanPage(Document& document)
   connect(&analysis_task_, &BackgroundTask::running_changed, this, &PlanPage::update_view);
   connect(&analysis_task_, &BackgroundTask::failed, this, [this](const QString& message) {
     // The user never sees the study behind the form, so its hints would not help.
-    error_text_ =
-        study_path_.isEmpty() ? translate_message(to_utf8(message.section('\n', 0, 0))) : message;
+    error_text_ = study_path_.isEmpty() ? message.section('\n', 0, 0) : message;
     update_view();
   });
 }
@@ -152,8 +151,9 @@ PlanPage::StudyLoader PlanPage::make_study_loader() const {
     texts.study_text = make_study_yaml(design, request, texts.topology_path);
     LoadedStudy loaded = load_study(std::move(texts));
     if (loaded.study) return loaded;
-    throw std::runtime_error(loaded.diagnostics.empty() ? format_study_errors(loaded)
-                                                        : loaded.diagnostics.front().message);
+    throw Error<std::runtime_error>(loaded.diagnostics.empty()
+                                        ? verbatim(format_study_errors(loaded))
+                                        : loaded.diagnostics.front().message);
   };
 }
 
@@ -283,7 +283,7 @@ void PlanPage::save_with_dialog(const QString& title, const QString& default_nam
   } catch (const DesignOptionError& error) {
     form_->show_error(error);
   } catch (const std::exception& error) {
-    QMessageBox::warning(this, title, translate_message(error.what()));
+    QMessageBox::warning(this, title, translate_message(message_of(error)));
   }
 }
 

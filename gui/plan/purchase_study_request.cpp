@@ -124,7 +124,7 @@ std::string find_name_range_key_for_members(const LoadResult& design,
   const YamlValue* const components = design.root.find("components");
   if (components == nullptr) return {};
   for (const MapEntry& entry : components->entries) {
-    std::string range_error;
+    Message range_error;
     if (entry.key.text.find("[1..") != std::string::npos &&
         std::ranges::is_permutation(expand_name_range(entry.key.text, range_error), members))
       return entry.key.text;
@@ -165,7 +165,7 @@ bool is_required_request_step(const Topology& topology, const std::string& group
 
 bool can_run_without(const LoadResult& design, const std::string& key_path) {
   const std::size_t dot = key_path.find('.');
-  std::string range_error;
+  Message range_error;
   WhatIf removal;
   for (const std::string& name : expand_name_range(key_path.substr(dot + 1), range_error))
     removal.removals.push_back(key_path.substr(0, dot + 1) + name);
@@ -250,7 +250,7 @@ class GroupFactorBuilder {
       std::size_t size = 0;
       const char* const end = value.data() + value.size();
       if (std::from_chars(value.data(), end, size).ptr != end || size == 0 || size > max_size) {
-        throw DesignOptionError(OptionFault::invalid_size, *size_, value, std::to_string(max_size));
+        throw DesignOptionError(OptionFault::invalid_size, *size_, value, Message("{}", max_size));
       }
       add_unique(sizes, size);
     }
@@ -345,7 +345,7 @@ void check_factors_together(const std::vector<OptionFactor>& factors) {
     design_count *= factor.levels.size();
     if (design_count > kMaxFormDesigns) {
       throw DesignOptionError(OptionFault::too_many_designs, *factor.option, "",
-                              std::to_string(kMaxFormDesigns));
+                              Message("{}", kMaxFormDesigns));
     }
   }
 }

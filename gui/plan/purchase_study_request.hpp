@@ -58,7 +58,7 @@ struct DesignOptionError : std::invalid_argument {
     too_many_designs,  ///< `detail` is the limit
   };
   DesignOptionError(Kind what_is_wrong, DesignOption invalid_option, std::string invalid_value = {},
-                    std::string expected = {})
+                    Message expected = {})
       : std::invalid_argument("invalid option: " + invalid_option.name),
         kind(what_is_wrong),
         option(std::move(invalid_option)),
@@ -67,7 +67,7 @@ struct DesignOptionError : std::invalid_argument {
   Kind kind;
   DesignOption option;
   std::string value;
-  std::string detail;
+  Message detail;
 };
 
 /// Returns the study file's text. `design` must be valid. Throws `DesignOptionError`.

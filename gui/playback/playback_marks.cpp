@@ -200,7 +200,7 @@ StatusMark PlaybackStatusMarker::recovery_phase_mark(Playback& playback,
   // Show nothing for failure detection that never ends: no member is left to detect the failure.
   if (!cached.end_s && (current == DowntimePhase::none || current == DowntimePhase::detection))
     return {};
-  const QString label = QCoreApplication::translate("Story", label_of(current));
+  const QString label = translate_message(label_of(current));
   return {StatusMark::Style::failing_over,
           cached.end_s ? Marks::tr("%1, %2 left")
                              .arg(label, format_duration(std::ceil(*cached.end_s - view.t_s)))

@@ -16,7 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "gui/style/phrases.hpp"
+#include "studies/report/format/korean.hpp"
 
 namespace nines::gui {
 namespace {
@@ -188,7 +188,7 @@ bool PlaybackPanel::begin_playback() {
         *topology_, 1, static_cast<std::uint32_t>(run_number_box_->value()), kHorizon_s);
   } catch (const std::exception& error) {
     toggle_playback_mode_button_->setChecked(false);
-    Q_EMIT status_message(translate_message(error.what()));
+    Q_EMIT status_message(translate_message(message_of(error)));
     return false;
   }
   next_trace_line_index_ = 0;
@@ -454,7 +454,8 @@ QMenu* PlaybackPanel::make_context_menu(const QString& name) {
           min_cut_links(topology, *c, d).empty()) {
         continue;
       }
-      menu->addAction(resolve_korean_particles(tr("Partition from %1").arg(display_name(other))),
+      menu->addAction(to_qstring(report::resolve_korean_particles(
+                          to_utf8(tr("Partition from %1").arg(display_name(other))))),
                       this, [this, name, other_domain = to_qstring(other)] {
                         partition_network(name, other_domain);
                       });
@@ -583,7 +584,7 @@ void PlaybackPanel::update_event_list() {
   bool has_new_rows = false;
   for (; next_trace_line_index_ < trace.size(); ++next_trace_line_index_) {
     const TraceLine& line = trace[next_trace_line_index_];
-    if (line.format_string.empty()) continue;
+    if (line.sentence.empty()) continue;
     // Skip the event of a request class ("service/class") if it duplicates an event of the service.
     const std::size_t slash = line.subject.find('/');
     if (line.event_type.starts_with("service_") && slash != std::string::npos &&

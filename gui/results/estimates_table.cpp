@@ -158,9 +158,7 @@ QString measure_label(const std::string& measure, const CausesByMeasureKey& caus
   if (!match.hasCaptured(5)) return label;
   const auto named = causes.find(measure);
   if (named == causes.end()) return label + ": " + display_name(to_utf8(match.captured(5)));
-  const auto translate = [](const char* term) {
-    return to_utf8(QCoreApplication::translate("Story", term));
-  };
+  const auto translate = [](const char* term) { return ui_localiser()(term); };
   return label + ": " + to_qstring(report::format_outage_cause(named->second, translate));
 }
 

@@ -41,7 +41,7 @@ ExactView::ExactView(Document& document, const DisplayedSimulationResult& simula
     if (is_running) note_label_->setText(tr("Solving the Markov chain…"));
   });
   connect(&solve_task_, &BackgroundTask::failed, this, [this](const QString& message) {
-    note_label_->setText(tr("Not solved: %1").arg(translate_message(to_utf8(message))));
+    note_label_->setText(tr("Not solved: %1").arg(message));
   });
   connect(&document_, &Document::changed, this, [this] {
     // The solution no longer matches the edited topology.

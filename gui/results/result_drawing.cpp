@@ -226,7 +226,7 @@ void ResultDrawing::update_marks() {
                                             : tr("Run the simulation to see the load."));
       break;
     case ResultOverlay::none:
-      caption_label_->setText(translate_message(diagram_.topology().title));
+      caption_label_->setText(translate_text(diagram_.topology().title));
       break;
   }
   view_->setAccessibleName(tr("Results shown on the diagram"));

@@ -207,7 +207,7 @@ void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
     show_view(current_view_ == View::exact ? View::summary : current_view_);
   } catch (const std::exception& error) {
     settings_button_->setChecked(true);
-    Q_EMIT status_message(translate_message(error.what()));
+    Q_EMIT status_message(translate_message(message_of(error)));
   }
 }
 

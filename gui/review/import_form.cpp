@@ -13,7 +13,6 @@
 
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
-#include "gui/style/phrases.hpp"
 
 namespace nines::gui {
 namespace {

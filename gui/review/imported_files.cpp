@@ -16,7 +16,7 @@ ImportedFiles import_requested_files(const ImportRequest& request) {
   try {
     files.result = import_files(paths, request.options);
   } catch (const std::exception& error) {
-    files.read_error = error.what();
+    files.read_error = message_of(error);
   }
   if (!files.result.sources.empty())
     files.format = detect_format(files.result.sources.front().text());

@@ -19,7 +19,7 @@ struct ImportRequest {
 struct ImportedFiles {
   ImportRequest request = {};
   ImportResult result = {};
-  std::string read_error = {};  ///< why a file could not be read; `result` is then empty
+  Message read_error = {};  ///< why a file could not be read; `result` is then empty
   InputFormat format = InputFormat::unknown;
 
   bool succeeded() const { return !result.topology_yaml.empty(); }

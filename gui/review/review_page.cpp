@@ -56,9 +56,7 @@ ReviewPage::ReviewPage(Document& document, std::function<bool()> confirm_discard
   });
   for (BackgroundTask* task : {&import_task_, &review_task_}) {
     connect(task, &BackgroundTask::running_changed, this, &ReviewPage::update_view);
-    connect(task, &BackgroundTask::failed, this, [this](const QString& message) {
-      Q_EMIT status_message(translate_message(to_utf8(message)));
-    });
+    connect(task, &BackgroundTask::failed, this, &ReviewPage::status_message);
   }
   progress_timer_.setInterval(250);
   connect(&progress_timer_, &QTimer::timeout, this, [this] {

@@ -4,9 +4,7 @@
 #include <array>
 #include <utility>
 
-#include <QCoreApplication>
 #include <QRegularExpression>
-#include <QTranslator>
 
 #include "gui/style/formatting.hpp"
 #include "topologies/document/library_search.hpp"
@@ -17,7 +15,7 @@ namespace {
 
 struct LibraryTopic {
   const char* name;
-  const char* title;  ///< translated in library_ko.ts
+  const char* title;  ///< translated in korean.po
 };
 constexpr std::array<LibraryTopic, 11> kLibraryTopics{
     {{"basics", "Basics"},
@@ -44,12 +42,10 @@ std::string english_topic_title(const std::string& topic) {
   return topic.empty() ? "Other" : topic;
 }
 
-/// Returns the text under which library_ko.ts has the entry's description.
+/// Returns the text under which korean.po has the entry's description.
 std::string description_key(const LibraryEntry& entry) { return "about " + entry.name; }
 
-QString translate_library_text(const std::string& text) {
-  return QCoreApplication::translate("Library", text.c_str());
-}
+QString translate_library_text(const std::string& text) { return translate_text(text, "library"); }
 
 /// Leaves out the sentences that tell the reader of the file which shell command to run.
 QString without_shell_commands(const QString& description) {
@@ -80,14 +76,14 @@ std::shared_ptr<const Topology> load_library_topology(const QString& name) {
 }
 
 LibraryIndex::LibraryIndex() {
-  QTranslator korean;
-  const bool has_korean = korean.load(":/translations/library_ko");
+  const auto korean = report::Localiser(report::Language::korean).in_context("library");
   for (const std::string& name : library_topology_names()) {
     LibraryEntry entry = read_library_entry(name);
     const std::string topic_title = english_topic_title(entry.topic);
     QString translations = to_qstring(topic_title);
     for (const std::string& source : {topic_title, entry.title, description_key(entry)}) {
-      const QString text = has_korean ? korean.translate("Library", source.c_str()) : QString();
+      const QString text = to_qstring(korean(source.c_str()));
+      if (text == to_qstring(source)) continue;
       // Korean compounds are written with or without a space: "장애 조치" and "장애조치".
       translations += '\n' + text + '\n' + QString(text).remove(' ');
     }

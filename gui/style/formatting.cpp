@@ -4,8 +4,8 @@
 
 #include <QCoreApplication>
 
-#include "gui/style/phrases.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/report/format/korean.hpp"
 #include "studies/report/format/text.hpp"
 
 namespace nines::gui {
@@ -79,10 +79,22 @@ QString format_simulation_time(double t_s) {
       .arg(seconds, 6, 'f', 3, QChar('0'));
 }
 
-QString translate_message(const std::string& english) {
-  const QString translated = QCoreApplication::translate("Declarations", english.c_str());
-  return translated == to_qstring(english) ? translate_by_template(translated).value_or(translated)
-                                           : translated;
+QString translate_message(const Message& message) {
+  return to_qstring(ui_localiser()(message, [](Message::Figure figure) {
+    const bool is_duration = figure.unit == Message::Figure::Unit::seconds;
+    return to_utf8(is_duration ? format_duration(figure.value)
+                               : format_rounded_integer(figure.value));
+  }));
+}
+
+QString replace_word_and_particle(const QString& text, const QString& word,
+                                  const QString& replacement) {
+  QString result = text;
+  for (const QString particles : {"은(는)", "이(가)", "을(를)", "와(과)"}) {
+    for (const QChar particle : {particles[0], particles[2]})
+      result.replace(word + particle + " ", word + particles + " ");
+  }
+  return to_qstring(report::resolve_korean_particles(to_utf8(result.replace(word, replacement))));
 }
 
 }  // namespace nines::gui

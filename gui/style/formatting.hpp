@@ -16,8 +16,15 @@ using report::DisplayUnit;
 /// Conversions between `QString` and the UTF-8 strings of the lower layers, which do not use Qt.
 inline QString to_qstring(const std::string& utf8) { return QString::fromStdString(utf8); }
 inline std::string to_utf8(const QString& text) { return text.toStdString(); }
-/// Translates a help text or message from outside the GUI. Returns it unchanged if it is unknown.
-QString translate_message(const std::string& english);
+/// Words a message from below the GUI in the current UI language.
+QString translate_message(const Message& message);
+/// The same for a text without arguments, such as the help of a key. An unknown one is unchanged.
+inline QString translate_text(const std::string& english, const char* context = "") {
+  return translate_message(Message(english).in_context(context));
+}
+/// Replaces `word` in `text`, and chooses the form of a Korean particle after it again.
+QString replace_word_and_particle(const QString& text, const QString& word,
+                                  const QString& replacement);
 
 bool is_korean_ui();
 report::Language ui_language();

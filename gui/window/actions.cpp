@@ -151,7 +151,7 @@ void Actions::add_drawing_actions() {
     add(
         {"group-" + name, "", QStringLiteral("Ctrl+%1").arg(digit++)},
         [&canvas, name] { canvas.group_selected(name); },
-        [&policy] { return translate_message(policy.schema.name).replace('_', '-'); });
+        [&policy] { return translate_text(policy.schema.name).replace('_', '-'); });
   }
   add({"group", QT_TR_NOOP("&Group selection"), Keys("Ctrl+G"), "group"},
       [&canvas] { canvas.group_selected("active_active"); });

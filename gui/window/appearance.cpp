@@ -6,8 +6,6 @@
 #include <QLibraryInfo>
 #include <QToolTip>
 
-#include "gui/style/phrases.hpp"
-
 namespace nines::gui {
 
 Appearance::Appearance(QWidget& window, QSettings& settings, Workspace& workspace,
@@ -33,8 +31,8 @@ void Appearance::set_language(const QString& language) {
 void Appearance::install_translators(const QString& language) {
   language_ = language;
   for (QTranslator& translator : translators_) qApp->removeTranslator(&translator);
-  load_message_templates(":/translations/phrases_" + language + ".txt");
-  const QStringList files{":/translations/nines_", ":/translations/library_",
+
+  const QStringList files{":/translations/nines_",
                           QLibraryInfo::path(QLibraryInfo::TranslationsPath) + "/qtbase_"};
   for (int i = 0; i < files.size() && language != "en"; ++i) {
     QTranslator& translator = translators_[static_cast<std::size_t>(i)];

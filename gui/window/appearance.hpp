@@ -35,7 +35,7 @@ class Appearance final : public QObject {
   QSettings& settings_;
   Workspace& workspace_;
   StatusBar& status_bar_;
-  std::array<QTranslator, 3> translators_;  ///< each uninstalls itself when it is destroyed
+  std::array<QTranslator, 2> translators_;  ///< each uninstalls itself when it is destroyed
   QString language_ = "en";
   bool is_dark_ = false;
   int text_size_percent_ = 100;

@@ -142,7 +142,7 @@ void DesignViews::prompt_rename(const QString& name) {
 void DesignViews::rename(const QString& name, const QString& new_name) {
   const QString bare_name = QString(name).remove("domain:");
   if (new_name.isEmpty() || new_name == bare_name) return;
-  const std::string error =
+  const Message error =
       validation_error_for_new_name(document_.load_result().root, new_name.toStdString());
   if (!error.empty()) {
     Q_EMIT status_message(translate_message(error));

@@ -93,7 +93,7 @@ bool FileController::open(const QString& path) {
   try {
     document_.open(path);
   } catch (const std::exception& error) {
-    Q_EMIT status_message(translate_message(error.what()));
+    Q_EMIT status_message(translate_message(message_of(error)));
     return false;
   }
   add_recent_file(document_.path());
@@ -274,7 +274,7 @@ void FileController::reload() {
     Q_EMIT status_message(
         tr("%1 was reloaded, because another program changed it.").arg(document_.name()));
   } catch (const std::exception& error) {
-    Q_EMIT status_message(translate_message(error.what()));
+    Q_EMIT status_message(translate_message(message_of(error)));
   }
 }
 

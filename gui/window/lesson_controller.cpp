@@ -140,7 +140,7 @@ void LessonController::export_lesson_file(
   try {
     if (!path.isEmpty()) write(panel_.lesson(), path);
   } catch (const std::exception& error) {
-    QMessageBox::warning(&window_, title, translate_message(error.what()));
+    QMessageBox::warning(&window_, title, translate_message(message_of(error)));
   }
 }
 
@@ -168,7 +168,7 @@ void LessonController::save_teacher_notes() {
             try {
               save_lesson_sheet(lesson, sheet, path);
             } catch (const std::exception& error) {
-              Q_EMIT teacher_notes_task_.failed(translate_message(error.what()));
+              Q_EMIT teacher_notes_task_.failed(translate_message(message_of(error)));
             }
           });
     });

@@ -99,7 +99,7 @@ std::vector<Outline::Row> Outline::list_rows() const {
     for (const std::size_t end : c.link_end_components)
       related << to_qstring(topology.components[end].name);
     rows.push_back({c.kind == nullptr ? tr("component")
-                                      : translate_message(c.kind->schema.name).replace('_', ' '),
+                                      : translate_text(c.kind->schema.name).replace('_', ' '),
                     display_name(c.name), related.join(", "), to_qstring(c.name)});
   }
   for (const TopologyGroup& g : topology.groups) {

@@ -6,6 +6,7 @@
 #include <QMetaObject>
 #include <QPointer>
 
+#include "gui/style/formatting.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/run/simulate.hpp"
 
@@ -17,7 +18,7 @@ constexpr auto kMinUpdateInterval = std::chrono::milliseconds(100);
 /// The interval between partial results is at least this many times the time to compute one.
 constexpr int kUpdateIntervalToSnapshotTimeRatio = 10;
 
-QString error_message(const std::exception& error) { return QString::fromStdString(error.what()); }
+QString error_message(const std::exception& error) { return translate_message(message_of(error)); }
 
 }  // namespace
 

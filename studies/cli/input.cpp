@@ -214,7 +214,7 @@ std::string format_imported_topology_diagnostics(const std::vector<Diagnostic>& 
                                                  const SourceText& source) {
   constexpr std::size_t kMaxShown = 10;
   std::string out;
-  std::vector<std::string> shown_messages;
+  std::vector<Message> shown_messages;
   for (const Diagnostic& diagnostic : diagnostics) {
     if (shown_messages.size() == kMaxShown || contains(shown_messages, diagnostic.message))
       continue;
@@ -224,8 +224,8 @@ std::string format_imported_topology_diagnostics(const std::vector<Diagnostic>& 
       continue;
     }
     out += fmt::format("nines: {}: in the imported topology: {}\n",
-                       diagnostic.is_warning ? "warning" : "error", diagnostic.message);
-    if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint);
+                       diagnostic.is_warning ? "warning" : "error", diagnostic.message.english());
+    if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint.english());
   }
   return out;
 }

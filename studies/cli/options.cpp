@@ -18,9 +18,10 @@ double parse_positive_quantity(const std::string& name, const std::string& text,
                                Dimension dimension) {
   const ParseResult<double> value = parse_quantity(text, dimension);
   if (value.value && *value.value > 0) return *value.value;
-  throw report::UsageError(fmt::format("{} is \"{}\"; expected {}{}", name, text,
-                                       value.value ? "more than 0" : value.expected_description,
-                                       value.hint.empty() ? "" : "\nhint: " + value.hint));
+  throw report::UsageError(
+      fmt::format("{} is \"{}\"; expected {}{}", name, text,
+                  value.value ? "more than 0" : value.expected_description.english(),
+                  value.hint.empty() ? "" : "\nhint: " + value.hint.english()));
 }
 
 }  // namespace

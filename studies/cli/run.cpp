@@ -205,7 +205,7 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
     if (campaign.precision_measure.empty()) {
       throw report::UsageError(
           fmt::format("--measure is \"{}\": there is no such measure; {}", options.precision_metric,
-                      suggestion_for(options.precision_metric, known_measure_keys())));
+                      suggestion_for(options.precision_metric, known_measure_keys()).english()));
     }
   }
   if (!options.time_limit.empty()) {

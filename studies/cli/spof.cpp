@@ -75,7 +75,7 @@ int execute_spof(const SpofOptions& options) {
   if (result.services.empty() && result.skipped_services.empty()) {
     throw report::UsageError(fmt::format("--service: there is no service named '{}'\nhint: {}",
                                          options.service_filter,
-                                         suggestion_for(options.service_filter, names)));
+                                         suggestion_for(options.service_filter, names).english()));
   }
   std::vector<std::size_t> spof_components;
   bool has_spof = false;

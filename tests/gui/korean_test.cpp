@@ -16,7 +16,6 @@
 
 #include "gui/start/library_preview.hpp"
 #include "gui/style/formatting.hpp"
-#include "gui/style/phrases.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"

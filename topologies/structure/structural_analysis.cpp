@@ -414,7 +414,7 @@ void add_spofs_without_failure_data(const Topology& topology, const StructureFun
     for (const ElementSet& block : blocks)
       representative.emplace(block.front(), blocks.front().front());
   }
-  std::map<std::size_t, std::string> reason_by_class;  // empty string: not a SPOF
+  std::map<std::size_t, Message> reason_by_class;  // empty: not a SPOF
   const ShardPrimaryMajorityChecker quorum(function);
   const ComponentStates all_up(topology.components.size(), 1);
   ComponentStates up = all_up;

@@ -20,8 +20,7 @@ std::string duration_text(const Localiser& i18n, double seconds) {
 double finite_or(double value, double fallback) { return std::isfinite(value) ? value : fallback; }
 
 ReferenceLine objective_line(const Localiser& i18n, double allowed_s, bool is_vertical) {
-  return {i18n("objective: {}", "목표: {}", duration_text(i18n, allowed_s)), allowed_s,
-          is_vertical};
+  return {i18n("objective: {}", duration_text(i18n, allowed_s)), allowed_s, is_vertical};
 }
 
 /// Converts a measure to its amount per year or per run; unavailability becomes downtime (s).
@@ -32,8 +31,7 @@ double to_amount_per_period(ComparedMeasure measure, const RateReportingPeriod& 
 }
 
 ChartAxis downtime_axis(const Localiser& i18n, const RateReportingPeriod& basis) {
-  return {basis.is_per_run ? i18n("downtime per run", "실행당 중단 시간")
-                           : i18n("downtime per year", "연간 중단 시간"),
+  return {basis.is_per_run ? i18n("downtime per run") : i18n("downtime per year"),
           DisplayUnit::duration};
 }
 
@@ -63,20 +61,15 @@ std::string measure_title(const Localiser& i18n, ComparedMeasure measure,
                           const RateReportingPeriod& basis) {
   switch (measure) {
     case ComparedMeasure::unavailability:
-      return basis.is_per_run ? i18n("Downtime per run", "실행당 중단 시간")
-                              : i18n("Downtime per year", "연간 중단 시간");
+      return basis.is_per_run ? i18n("Downtime per run") : i18n("Downtime per year");
     case ComparedMeasure::outages_per_year:
-      return basis.is_per_run ? i18n("Outages per run", "실행당 장애 횟수")
-                              : i18n("Outages per year", "연간 장애 횟수");
+      return basis.is_per_run ? i18n("Outages per run") : i18n("Outages per year");
     case ComparedMeasure::lost_writes_per_year:
-      return basis.is_per_run ? i18n("Lost writes per run", "실행당 쓰기 유실")
-                              : i18n("Lost writes per year", "연간 쓰기 유실");
+      return basis.is_per_run ? i18n("Lost writes per run") : i18n("Lost writes per year");
     case ComparedMeasure::failed_requests_per_year:
-      return basis.is_per_run ? i18n("Failed requests per run", "실행당 요청 실패")
-                              : i18n("Failed requests per year", "연간 요청 실패");
+      return basis.is_per_run ? i18n("Failed requests per run") : i18n("Failed requests per year");
     case ComparedMeasure::cost_per_year:
-      return basis.is_per_run ? i18n("Cost per run", "실행당 비용")
-                              : i18n("Cost per year", "연간 비용");
+      return basis.is_per_run ? i18n("Cost per run") : i18n("Cost per year");
   }
   return {};
 }
@@ -86,12 +79,12 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
   const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "convergence";
-  chart.title = i18n("Convergence of the availability estimate", "실행 횟수에 따른 가용성");
-  chart.x = {i18n("runs", "실행 횟수"), DisplayUnit::number};
+  chart.title = i18n("Convergence of the availability estimate");
+  chart.x = {i18n("runs"), DisplayUnit::number};
   chart.y = downtime_axis(i18n, report.estimates.rate_basis);
   const double period_s = report.estimates.rate_basis.period_years() * kYear_s;
   if (points.empty()) {
-    chart.subtitle = i18n("No run has finished yet.", "아직 끝난 실행이 없습니다.");
+    chart.subtitle = i18n("No run has finished yet.");
     return chart;
   }
   // Early confidence intervals are wide, so scale the y axis to the later half of the points.
@@ -110,7 +103,7 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
     }
   }
   LineSeries line;
-  line.name = i18n("estimate", "추정값");
+  line.name = i18n("estimate");
   BandSeries band;
   for (const ConvergencePoint& p : points) {
     line.points.push_back({p.runs, std::min((1.0 - p.availability.value) * period_s, y_max_s)});
@@ -124,17 +117,15 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
   chart.bands.push_back(std::move(band));
   const Estimate& last = points.back().availability;
   chart.subtitle =
-      i18n("{} after {} runs; band: {} confidence interval",
-           "{1}회 실행 뒤 {0}, 띠는 {2} 신뢰 구간", format_percent(i18n, last),
+      i18n("{} after {} runs; band: {} confidence interval", format_percent(i18n, last),
            format_number(points.back().runs), i18n.exact_percent(report.campaign.confidence));
   return chart;
 }
 
 std::string downtime_histogram_title(const RunReportData& report, Language language) {
   const Localiser i18n(language);
-  return report.has_one_year_runs()
-             ? i18n("Yearly downtime", "연간 중단 시간 분포")
-             : i18n("Distribution of downtime per run", "실행당 중단 시간의 분포");
+  return report.has_one_year_runs() ? i18n.in_context("distribution")("Yearly downtime")
+                                    : i18n("Distribution of downtime per run");
 }
 
 Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
@@ -147,9 +138,9 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
   chart.file_stem = "downtime";
   chart.title = downtime_histogram_title(report, language);
   chart.x = downtime_axis(i18n, {.is_per_run = !report.has_one_year_runs()});
-  chart.y = {i18n("share of runs", "실행의 비율"), DisplayUnit::percent};
+  chart.y = {i18n("share of runs"), DisplayUnit::percent};
   if (runs == 0 || summary.downtime_per_run_s.count() == 0 || s.no_downtime_seen) {
-    chart.subtitle = i18n("No downtime was observed.", "중단이 관찰되지 않았습니다.");
+    chart.subtitle = i18n("No downtime was observed.");
     return chart;
   }
   DowntimeHistogram histogram = make_downtime_histogram(report, language, service);
@@ -159,10 +150,8 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
   // If nearly all runs have no downtime, their bar would hide the others.
   if (!histogram.windows && !(p95_s > 0)) histogram.counts[0] -= histogram.periods_without_downtime;
   chart.subtitle = p95_s > 0 ? i18n("{} of runs have no downtime; 95th percentile: {}",
-                                    "실행의 {}는 중단 없음, 95번째 백분위수 {}", share_without,
-                                    duration_text(i18n, p95_s))
-                             : i18n("{} of runs have no downtime and are not shown",
-                                    "중단이 없는 실행({})은 표시하지 않음", share_without);
+                                    share_without, duration_text(i18n, p95_s))
+                             : i18n("{} of runs have no downtime and are not shown", share_without);
   if (histogram.windows) {
     chart.title = histogram.windows->title;
     chart.subtitle = histogram.windows->subtitle;
@@ -171,7 +160,7 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
   }
   if (!histogram.slo_note.empty()) chart.subtitle += "; " + histogram.slo_note;
   BarSeries& bars = chart.bar_series.emplace_back();
-  bars.name = histogram.windows ? chart.y.title : i18n("runs", "실행 횟수");
+  bars.name = histogram.windows ? chart.y.title : i18n("runs");
   for (std::size_t bin = 0; bin < histogram.counts.size(); ++bin) {
     if (!(histogram.counts[bin] > 0)) continue;
     const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
@@ -184,7 +173,7 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
   }
   chart.x.min = 0.0;
   chart.x.max = DowntimeHistogram::kBinCount * histogram.bin_width_s;
-  chart.x.overflow_label = i18n("more", "그 이상");
+  chart.x.overflow_label = i18n("more");
   chart.y.min = 0.0;
   // Leave room for the label of the objective.
   chart.y.max = 1.15 * std::ranges::max(histogram.counts) / histogram.period_count;
@@ -200,14 +189,14 @@ Chart make_outage_duration_chart(const RunReportData& report, Language language,
   const ServiceSummary& summary = report.outcome.summary.services[service];
   Chart chart;
   chart.file_stem = "outages";
-  chart.title = i18n("Share of outages that last longer", "지속 시간별 더 긴 장애의 비율");
-  chart.x = {i18n("outage duration", "장애 지속 시간"), DisplayUnit::duration};
+  chart.title = i18n("Share of outages that last longer");
+  chart.x = {i18n("outage duration"), DisplayUnit::duration};
   chart.x.is_logarithmic = true;
-  chart.y = {i18n("outages", "장애 비율"), DisplayUnit::percent};
+  chart.y = {i18n("outages"), DisplayUnit::percent};
   chart.y.min = 0.0;
   chart.y.max = 1.0;
   if (summary.outage_durations_s.count() == 0 || !s.outage_duration_quantiles_s) {
-    chart.subtitle = i18n("No outage was observed.", "장애가 관찰되지 않았습니다.");
+    chart.subtitle = i18n("No outage was observed.");
     return chart;
   }
   const double high = std::max(summary.outage_durations_s.max_value(), 1e-6);
@@ -222,13 +211,11 @@ Chart make_outage_duration_chart(const RunReportData& report, Language language,
   if (std::isfinite(s.outage_duration_quantiles_s->p95.value)) {
     chart.subtitle =
         basis.is_per_run
-            ? i18n("{} outages per run; median {}, 95th percentile {}",
-                   "실행당 장애 {}회, 중앙값 {}, 95번째 백분위수 {}", count, median, p95)
-            : i18n("{} outages per year; median {}, 95th percentile {}",
-                   "연간 장애 {}회, 중앙값 {}, 95번째 백분위수 {}", count, median, p95);
+            ? i18n("{} outages per run; median {}, 95th percentile {}", count, median, p95)
+            : i18n("{} outages per year; median {}, 95th percentile {}", count, median, p95);
   }
   if (const auto rto_s = report.objectives_of(service).rto_s; rto_s && *rto_s > low) {
-    chart.reference_lines.push_back({i18n("RTO", "복구 목표(RTO)"), *rto_s, true});
+    chart.reference_lines.push_back({i18n("RTO"), *rto_s, true});
   }
   return chart;
 }
@@ -242,14 +229,13 @@ Chart make_breakdown_chart(const RunReportData& report, Language language, std::
   Chart chart;
   chart.file_stem = kFileStems.at(static_cast<std::size_t>(kind));
   chart.title = breakdown.title;
-  chart.subtitle = breakdown.shares.empty()
-                       ? i18n("No downtime was observed.", "중단이 관찰되지 않았습니다.")
-                       : breakdown.subtitle;
+  chart.subtitle =
+      breakdown.shares.empty() ? i18n("No downtime was observed.") : breakdown.subtitle;
   chart.x = {{}, DisplayUnit::percent};
   chart.x.min = 0.0;
   chart.x.max = 1.0;
   BarSeries& bars = chart.bar_series.emplace_back();
-  bars.name = i18n("cause", "원인");
+  bars.name = i18n("cause");
   bars.is_horizontal = true;
   for (const LabelledDowntimeCause& cause : breakdown.shares) {
     const auto y = static_cast<double>(bars.bars.size());
@@ -268,10 +254,10 @@ Chart make_lost_writes_chart(const RunReportData& report, Language language,
   const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "lost-writes";
-  chart.title = i18n("Lost acknowledged writes", "승인된 뒤 유실된 쓰기");
-  chart.x = {i18n("writes lost per incident", "한 번에 유실된 쓰기"), DisplayUnit::number};
+  chart.title = i18n("Lost acknowledged writes");
+  chart.x = {i18n("writes lost per incident"), DisplayUnit::number};
   chart.x.is_logarithmic = true;
-  chart.y = {i18n("share of larger losses", "이보다 큰 유실의 비율"), DisplayUnit::percent};
+  chart.y = {i18n("share of larger losses"), DisplayUnit::percent};
   chart.y.min = 0.0;
   chart.y.max = 1.0;
   const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::neutral,
@@ -283,9 +269,9 @@ Chart make_lost_writes_chart(const RunReportData& report, Language language,
     if (!group.losses || !group.losses->has_write_rate) continue;
     const std::string count =
         format_number(basis.period_years() * group.losses->lost_writes_per_year.value);
-    group_notes.push_back(group.name + ": " +
-                          (basis.is_per_run ? i18n("{} writes per run", "실행당 쓰기 {}건", count)
-                                            : i18n("{} writes per year", "연간 쓰기 {}건", count)));
+    group_notes.push_back(
+        group.name + ": " +
+        (basis.is_per_run ? i18n("{} writes per run", count) : i18n("{} writes per year", count)));
     for (std::size_t g = 0; g < group_names.size(); ++g) {
       const DurationsWithCensoring& losses = report.outcome.summary.groups[g].writes_per_loss;
       if (group_names[g] != group.name || losses.count() == 0) continue;
@@ -297,10 +283,8 @@ Chart make_lost_writes_chart(const RunReportData& report, Language language,
       line.color = colors[next_color++ % 4];
     }
   }
-  chart.subtitle = group_notes.empty()   ? i18n("No replicated group has a write workload.",
-                                                "쓰기 부하가 있는 복제 그룹이 없습니다.")
-                   : chart.lines.empty() ? i18n("No acknowledged write was lost.",
-                                                "승인된 쓰기는 유실되지 않았습니다.")
+  chart.subtitle = group_notes.empty()   ? i18n("No replicated group has a write workload.")
+                   : chart.lines.empty() ? i18n("No acknowledged write was lost.")
                                          : join(group_notes, "; ");
   return chart;
 }
@@ -347,20 +331,18 @@ Chart make_density_and_hazard_chart(const Distribution& distribution, Language l
   chart.y.max = 1.08;
   const double mean_s = distribution.mean();
   if (std::isinf(mean_s) || mean_s <= 0) {
-    chart.subtitle =
-        std::isinf(mean_s) ? i18n("never occurs", "발생하지 않음") : i18n("immediate", "즉시");
+    chart.subtitle = std::isinf(mean_s) ? i18n("never occurs") : i18n("immediate");
     return chart;
   }
-  chart.subtitle =
-      i18n("mean {}, median {}, 95th percentile {}", "평균 {}, 중앙값 {}, 95번째 백분위수 {}",
-           duration_text(i18n, mean_s), duration_text(i18n, distribution.quantile(0.5)),
-           duration_text(i18n, distribution.quantile(0.95)));
+  chart.subtitle = i18n("mean {}, median {}, 95th percentile {}", duration_text(i18n, mean_s),
+                        duration_text(i18n, distribution.quantile(0.5)),
+                        duration_text(i18n, distribution.quantile(0.95)));
   const double high = std::max(distribution.quantile(0.99), 1.2 * mean_s);
   constexpr int kSteps = 240;
   LineSeries density;
-  density.name = i18n("density", "밀도");
+  density.name = i18n("density");
   LineSeries hazard;
-  hazard.name = i18n("hazard rate", "위험률");
+  hazard.name = i18n("hazard rate");
   hazard.color = SeriesColor::second;
   hazard.is_dashed = true;
   double max_density = 0.0;
@@ -392,9 +374,9 @@ Chart make_baseline_differences_chart(const Comparison& comparison, Language lan
   Chart chart;
   chart.file_stem = "differences";
   const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
-  chart.title = i18n("{}: differences", "{}의 차이", measure_title(i18n, measure, basis));
+  chart.title = i18n("{}: differences", measure_title(i18n, measure, basis));
   const std::string& baseline_name = comparison.designs.front().name;
-  chart.x = {i18n("difference from {}", "{} 대비 차이", baseline_name), display_unit(measure)};
+  chart.x = {i18n("difference from {}", baseline_name), display_unit(measure)};
   const auto& services = comparison.designs.front().estimates.services;
   const bool has_several_services =
       measure != ComparedMeasure::lost_writes_per_year &&
@@ -412,11 +394,10 @@ Chart make_baseline_differences_chart(const Comparison& comparison, Language lan
                            to_amount_per_period(measure, basis, d.difference.high)});
     }
   }
-  chart.subtitle = dots.dots.empty()
-                       ? i18n("The designs do not have this metric in common.",
-                              "설계들에 공통된 측정값이 아닙니다.")
-                       : i18n("negative means less than {}; bars are confidence intervals",
-                              "0보다 왼쪽이면 {}보다 적음. 막대는 신뢰 구간", baseline_name);
+  chart.subtitle =
+      dots.dots.empty()
+          ? i18n("The designs do not have this metric in common.")
+          : i18n("negative means less than {}; bars are confidence intervals", baseline_name);
   chart.dot_series.push_back(std::move(dots));
   chart.reference_lines.push_back({"", 0.0, true});
   return chart;
@@ -429,8 +410,8 @@ Chart make_downtime_by_design_chart(const Comparison& comparison, Language langu
   chart.file_stem = "designs";
   const std::string name = comparison.designs.front().estimates.services[service].name;
   const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
-  chart.title = basis.is_per_run ? i18n("Downtime per run: {}", "{}의 실행당 중단 시간", name)
-                                 : i18n("Downtime per year: {}", "{}의 연간 중단 시간", name);
+  chart.title =
+      basis.is_per_run ? i18n("Downtime per run: {}", name) : i18n("Downtime per year: {}", name);
   chart.x = downtime_axis(i18n, basis);
   chart.x.min = 0.0;
   DotAndWhiskerSeries dots;

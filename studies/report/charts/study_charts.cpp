@@ -10,16 +10,13 @@ Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::strin
   const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "pareto";
-  chart.title = i18n("Cost versus downtime", "비용과 중단 시간");
+  chart.title = i18n("Cost versus downtime");
   chart.subtitle = i18n(
       "the line is the Pareto front: no other design is estimated to be both cheaper and more "
-      "available",
-      "선은 파레토 경계: 시뮬레이션 결과로는 더 싸면서 가용성도 더 높은 설계가 없습니다");
-  chart.x.title = basis.is_per_run ? i18n("downtime per run", "실행당 중단 시간")
-                                   : i18n("downtime per year", "연간 중단 시간");
+      "available");
+  chart.x.title = basis.is_per_run ? i18n("downtime per run") : i18n("downtime per year");
   chart.x.unit = DisplayUnit::duration;
-  chart.y.title = basis.is_per_run ? i18n("{} per run", "실행당 {}", currency)
-                                   : i18n("{} per year", "연간 {}", currency);
+  chart.y.title = basis.is_per_run ? i18n("{} per run", currency) : i18n("{} per year", currency);
   double min_positive_s = 0.0;
   for (const ParetoPoint& p : points) {
     const double value = p.downtime_per_year_s.value;
@@ -53,12 +50,11 @@ Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportin
   const Localiser i18n(language);
   Chart chart;
   chart.file_stem = "tornado";
-  chart.title = i18n("Effect of each factor on downtime", "각 요인이 중단 시간에 미치는 영향");
-  chart.subtitle = i18n("factors are varied one at a time from the base design",
-                        "현재 설계에서 요인을 하나씩 변경");
+  chart.title = i18n("Effect of each factor on downtime");
+  chart.subtitle = i18n("factors are varied one at a time from the base design");
   const double period_s = basis.period_years() * kYear_s;
-  chart.x.title = basis.is_per_run ? i18n("change in downtime per run", "실행당 중단 시간의 증감")
-                                   : i18n("change in downtime per year", "연간 중단 시간의 증감");
+  chart.x.title =
+      basis.is_per_run ? i18n("change in downtime per run") : i18n("change in downtime per year");
   chart.x.unit = DisplayUnit::duration;
   BarSeries decreases{"", SeriesColor::good, true, {}};
   BarSeries increases{"", SeriesColor::bad, true, {}};

@@ -261,7 +261,7 @@ std::string topology_svg(const RunReportData& report, Language language, std::si
   return fmt::format(R"(<svg class="drawing" viewBox="{} -4 {} {}" )"
                      R"(style="max-width: {}px; margin: auto" role="img" aria-label="{}">)",
                      bounds.x - 4, width, bounds.height + 8, width,
-                     Localiser(language)("Causes of downtime", "중단 원인")) +
+                     Localiser(language)("Causes of downtime")) +
          kDiagramStyle +
          TopologySvgWriter(report.topology, layout, attribution, language).elements() + "</svg>\n";
 }

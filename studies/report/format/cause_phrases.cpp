@@ -12,73 +12,69 @@ std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
     case DowntimePhase::none:
       break;
     case DowntimePhase::detection:
-      return i18n("{} failure detection", "{} 고장 감지", subject);
+      return i18n("{} failure detection", subject);
     case DowntimePhase::failover:
-      return i18n("{} failover", "{} 장애 조치", subject);
+      return i18n("{} failover", subject);
     case DowntimePhase::manual_failover:
-      return i18n("{} manual failover", "{} 수동 장애 조치", subject);
+      return i18n("{} manual failover", subject);
     case DowntimePhase::failback:
-      return i18n("{} failback", "{} 페일백", subject);
+      return i18n("{} failback", subject);
     case DowntimePhase::return_to_service:
-      return i18n("{} return to service", "{} 서비스 복귀 대기", subject);
+      return i18n("{} return to service", subject);
     case DowntimePhase::fail_open:
-      return i18n("{} failing open", "{} 페일 오픈", subject);
+      return i18n("{} failing open", subject);
     case DowntimePhase::failed_checks:
-      return i18n("{} failed health checks", "{} 헬스 체크 실패", subject);
+      return i18n("{} failed health checks", subject);
     case DowntimePhase::no_quorum:
-      return i18n("{} quorum loss", "{} 쿼럼 상실", subject);
+      return i18n("{} quorum loss", subject);
     case DowntimePhase::fencing:
-      return i18n("{} waiting for a fence device", "{} 펜스 장치 대기", subject);
+      return i18n("{} waiting for a fence device", subject);
     case DowntimePhase::failover_dependency:
-      return i18n("{} failover waiting for a dependency", "{} 장애 조치의 의존 대상 대기", subject);
+      return i18n("{} failover waiting for a dependency", subject);
     case DowntimePhase::no_eligible_standby:
-      return i18n("{} without a standby that may take over", "{} 승격 가능한 대기 구성원 없음",
-                  subject);
+      return i18n("{} without a standby that may take over", subject);
     case DowntimePhase::failed_master:
-      return i18n("{} keeping the virtual IP on a failed member",
-                  "{} 고장 난 구성원이 가상 IP 보유", subject);
+      return i18n("{} keeping the virtual IP on a failed member", subject);
     case DowntimePhase::no_majority:
-      return i18n("{} majority loss", "{} 과반 상실", subject);
+      return i18n("{} majority loss", subject);
     case DowntimePhase::election:
-      return i18n("{} leader election", "{} 리더 선출", subject);
+      return i18n("{} leader election", subject);
     case DowntimePhase::restore:
-      return i18n("{} restore from backup", "{} 백업 복원", subject);
+      return i18n("{} restore from backup", subject);
     case DowntimePhase::recovery:
-      return i18n("{} recovery", "{} 복구", subject);
+      return i18n("{} recovery", subject);
     case DowntimePhase::rebuild:
-      return i18n("{} rebuild", "{} 재구축", subject);
+      return i18n("{} rebuild", subject);
     case DowntimePhase::resync:
-      return i18n("{} resync", "{} 재동기화", subject);
+      return i18n("{} resync", subject);
     case DowntimePhase::newest_replica:
-      return i18n("{} waiting for its newest replica", "{} 최신 복제본 대기", subject);
+      return i18n("{} waiting for its newest replica", subject);
     case DowntimePhase::replica_timeout:
-      return i18n("{} waiting for a lost replica", "{} 응답 없는 복제본 대기", subject);
+      return i18n("{} waiting for a lost replica", subject);
     case DowntimePhase::log_full:
-      return i18n("{} replication log full", "{} 복제 로그 가득 참", subject);
+      return i18n("{} replication log full", subject);
     case DowntimePhase::queue_full:
-      return i18n("{} full", "{} 가득 참", subject);
+      return i18n("{} full", subject);
     case DowntimePhase::paused:
-      return i18n("{} paused", "{} 일시 정지", subject);
+      return i18n("{} paused", subject);
     case DowntimePhase::overload:
-      return i18n("{} overload", "{} 과부하", subject);
+      return i18n("{} overload", subject);
     case DowntimePhase::restart:
-      return i18n("{} restart", "{} 재시작", subject);
+      return i18n("{} restart", subject);
     case DowntimePhase::bad_deployment:
-      return i18n("bad deployments of {}", "{} 잘못된 배포", subject);
+      return i18n("bad deployments of {}", subject);
     case DowntimePhase::start:
-      return i18n("{} startup", "{} 시작", subject);
+      return i18n("{} startup", subject);
     case DowntimePhase::maintenance:
-      return i18n("{} maintenance", "{} 계획된 작업", subject);
+      return i18n("{} maintenance", subject);
   }
   return subject;
 }
 
 std::string incident_phase_text(const Localiser& i18n, IncidentPhase phase) {
-  if (phase == IncidentPhase::unnoticed) return i18n("not yet detected", "인지 전");
-  if (phase == IncidentPhase::awaiting_response)
-    return i18n("waiting for on-call", "당직 응답 대기");
-  return phase == IncidentPhase::diagnosis ? i18n("diagnosis", "원인 파악 중")
-                                           : i18n("repair", "수리 중");
+  if (phase == IncidentPhase::unnoticed) return i18n("not yet detected");
+  if (phase == IncidentPhase::awaiting_response) return i18n("waiting for on-call");
+  return phase == IncidentPhase::diagnosis ? i18n("diagnosis") : i18n("repair");
 }
 
 BuiltInCategory built_in_category(const CauseCategory& category) {
@@ -92,11 +88,11 @@ BuiltInCategory built_in_category(const CauseCategory& category) {
 
 std::string built_in_category_text(const Localiser& i18n, const CauseCategory& category) {
   const BuiltInCategory kind = built_in_category(category);
-  if (kind == BuiltInCategory::deployments) return i18n("deployments", "배포");
-  if (kind == BuiltInCategory::load) return i18n("overload", "과부하");
-  if (kind == BuiltInCategory::human_error) return i18n("human error", "작업 실수");
-  if (kind == BuiltInCategory::maintenance) return i18n("maintenance", "계획된 작업");
-  return kind == BuiltInCategory::experiments ? i18n("experiments", "실험") : "";
+  if (kind == BuiltInCategory::deployments) return i18n("deployments");
+  if (kind == BuiltInCategory::load) return i18n("overload");
+  if (kind == BuiltInCategory::human_error) return i18n("human error");
+  if (kind == BuiltInCategory::maintenance) return i18n("maintenance");
+  return kind == BuiltInCategory::experiments ? i18n("experiments") : "";
 }
 
 std::string capitalise_unless_element_name(const std::string& text, const Topology& topology,

@@ -2,10 +2,10 @@
 
 #include <array>
 #include <cmath>
-#include <map>
 #include <sstream>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/format/korean.hpp"
 #include "studies/report/format/text.hpp"
 
 namespace nines::report {
@@ -45,23 +45,45 @@ std::string amount_in_range(double seconds, double low_s, double high_s) {
 
 }  // namespace
 
+std::vector<std::string> in_english(const std::vector<Message>& messages) {
+  std::vector<std::string> texts;
+  texts.reserve(messages.size());
+  for (const Message& message : messages) texts.push_back(message.english());
+  return texts;
+}
+
 std::string format_two_significant_digits(double value) {
   if (!(value > 0) || std::isinf(value)) return format_number(value);
   const double last_digit = std::pow(10.0, std::floor(std::log10(value)) - 1.0);
   return format_number(std::round(value / last_digit) * last_digit);
 }
 
+std::string_view Localiser::translate(std::string_view pattern, std::string_view context) const {
+  if (!is_korean_) return pattern;
+  const auto entry = korean_catalogue().find({context, pattern});
+  return entry == korean_catalogue().end() ? pattern : entry->second;
+}
+
+std::string Localiser::fill(const char* pattern, fmt::format_args arguments) const {
+  std::string text = fmt::vformat(translate(pattern, context_), arguments);
+  return is_korean_ ? resolve_korean_particles(std::move(text)) : text;
+}
+
+std::string Localiser::operator()(const Message& message, FormatFigure format_figure) const {
+  const auto look_up = [this](std::string_view pattern, std::string_view context) {
+    return translate(pattern, context);
+  };
+  std::string text = message.format({look_up, std::move(format_figure)});
+  return is_korean_ ? resolve_korean_particles(std::move(text)) : text;
+}
+
 std::string Localiser::translate_units(const std::string& english) const {
-  static const std::map<std::string, std::string> kKoreanUnits{
-      {"y", "년"}, {"d", "일"}, {"h", "시간"}, {"min", "분"}, {"s", "초"}};
   if (!is_korean_) return english;
   std::istringstream words(english);
   std::string out;
   for (std::string amount, unit; words >> amount; unit.clear()) {
     words >> unit;
-    out.append(out.empty() ? "" : " ")
-        .append(amount)
-        .append(kKoreanUnits.contains(unit) ? kKoreanUnits.at(unit) : unit);
+    out.append(out.empty() ? "" : " ").append(amount).append(translate(unit, "unit"));
   }
   return out;
 }
@@ -83,8 +105,8 @@ std::string Localiser::duration_within(double seconds, double low_s, double high
 }
 
 std::string Localiser::duration_range(double low_s, double high_s) const {
-  if (std::isinf(high_s)) return (*this)("{} or more", "{} 이상", rough_duration(low_s));
-  return (*this)("{} to {}", "{}~{}",
+  if (std::isinf(high_s)) return (*this)("{} or more", rough_duration(low_s));
+  return (*this)("{} to {}",
                  has_common_unit(low_s, high_s) ? amount_in_range(low_s, low_s, high_s)
                                                 : rough_duration(low_s),
                  duration_within(high_s, low_s, high_s));
@@ -95,21 +117,21 @@ std::string Localiser::rounded_percent(double share) const {
   const std::string amount = percent > 0 && percent < 0.5       ? "<1"
                              : percent < 100 && percent >= 99.5 ? ">99"
                                                                 : fmt::format("{:.0f}", percent);
-  return (*this)("{} %", "{}%", amount);
+  return (*this)("{} %", amount);
 }
 
 std::string Localiser::exact_percent(double share) const {
-  return (*this)("{:.10g} %", "{:.10g}%", 100.0 * share);
+  return (*this)("{:.10g} %", 100.0 * share);
 }
 
 std::string Localiser::join_names(const std::vector<std::string>& names,
                                   std::size_t max_names) const {
   if (names.size() > max_names + 1) {
-    return (*this)("{} and {} more", "{} 외 {}개", join(first_n(names, max_names), ", "),
+    return (*this)("{} and {} more", join(first_n(names, max_names), ", "),
                    format_integer(names.size() - max_names));
   }
   if (names.size() < 2) return join(names, "");
-  return (*this)("{} and {}", "{}, {}", join(first_n(names, names.size() - 1), ", "), names.back());
+  return (*this)("{} and {}", join(first_n(names, names.size() - 1), ", "), names.back());
 }
 
 }  // namespace nines::report

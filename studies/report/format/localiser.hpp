@@ -1,12 +1,15 @@
-// Localisation of reports. Each phrase is written where it is used, in English and in Korean.
+// Words patterns, messages and durations in one language. Patterns are written in English where
+// they are used, and korean.po holds their translations.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <fmt/format.h>
 
-#include "topologies/importing/common/bilingual_text.hpp"
+#include "engine/base/message.hpp"
 
 namespace nines::report {
 
@@ -16,15 +19,21 @@ class Localiser {
  public:
   explicit Localiser(Language language) : is_korean_(language == Language::korean) {}
 
-  /// Formats `args` with the selected language's format string. In the Korean one, never put a
-  /// particle after a name, because its form depends on how the name is pronounced.
+  /// Works like `fmt::format`. A pattern that the catalogue lacks stays in English.
   template <class... Args>
-  std::string operator()(const char* english, const char* korean, const Args&... args) const {
-    return fmt::vformat(is_korean_ ? korean : english, fmt::make_format_args(args...));
+  std::string operator()(const char* pattern, const Args&... args) const {
+    if constexpr (sizeof...(args) == 0) return std::string(translate(pattern, context_));
+    return fill(pattern, fmt::make_format_args(args...));
   }
 
-  const std::string& operator()(const BilingualText& text) const {
-    return is_korean_ ? text.korean : text.english;
+  using FormatFigure = std::function<std::string(Message::Figure)>;
+  std::string operator()(const Message& message, FormatFigure format_figure = {}) const;
+
+  /// Returns a localiser for a pattern that has several translations, one for each `context`.
+  Localiser in_context(const char* context) const {
+    Localiser result = *this;
+    result.context_ = context;
+    return result;
   }
 
   /// Formats a duration with up to two units: "1 h 45 min", "1시간 45분".
@@ -43,9 +52,16 @@ class Localiser {
   std::string join_names(const std::vector<std::string>& names, std::size_t max_names = 3) const;
 
  private:
+  std::string_view translate(std::string_view pattern, std::string_view context) const;
+  std::string fill(const char* pattern, fmt::format_args arguments) const;
   std::string translate_units(const std::string& english) const;
+
   bool is_korean_;
+  const char* context_ = "";
 };
+
+/// Returns the English texts, for the outputs that are never translated.
+std::vector<std::string> in_english(const std::vector<Message>& messages);
 
 /// Formats a value to two significant digits, with thousands separators.
 std::string format_two_significant_digits(double value);

@@ -12,24 +12,23 @@ std::string objective_label(const Localiser& i18n, const Objective& objective) {
     case ObjectiveKind::availability:
       return "SLO " + i18n.exact_percent(target);
     case ObjectiveKind::requests:
-      return i18n("Request SLO {}", "요청 SLO {}", i18n.exact_percent(target));
+      return i18n("Request SLO {}", i18n.exact_percent(target));
     case ObjectiveKind::rto:
       return "RTO " + i18n.duration(target);
     case ObjectiveKind::rpo_time:
       return "RPO " + i18n.duration(target);
     case ObjectiveKind::rpo_writes:
-      return i18n("RPO {} write{}", "RPO 쓰기 {0}건", format_number(target),
-                  target == 1 ? "" : "s");
+      return i18n("RPO {} write{}", format_number(target), target == 1 ? "" : "s");
     case ObjectiveKind::experiments:
       break;
   }
-  return i18n("Experiments on {}", "{} 실험", truncate_text(objective.subject, 20));
+  return i18n("Experiments on {}", truncate_text(objective.subject, 20));
 }
 
 std::string slo_windows_text(const Localiser& i18n, double window_s) {
   return std::fmod(window_s, 86400.0) == 0
-             ? i18n("{}-day windows", "{}일 구간", format_number(window_s / 86400.0))
-             : i18n("windows of {}", "{} 구간", i18n.duration(window_s));
+             ? i18n("{}-day windows", format_number(window_s / 86400.0))
+             : i18n("windows of {}", i18n.duration(window_s));
 }
 
 }  // namespace nines::report

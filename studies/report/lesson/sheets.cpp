@@ -20,7 +20,7 @@ class LessonSheetBuilder {
   void add_diagram(const std::string& yaml) {
     const std::string name = fmt::format("drawing:{}", sheet.topology_yaml_by_image_name.size());
     sheet.topology_yaml_by_image_name[name] = yaml;
-    add_paragraph(fmt::format("![{}]({})", i18n("The design", "구성도"), name));
+    add_paragraph(fmt::format("![{}]({})", i18n("The design"), name));
   }
   void add_goals(const LessonStep& step, const Grade* grade) {
     std::string list;
@@ -35,7 +35,7 @@ class LessonSheetBuilder {
   }
   void add_introduction() {
     add_paragraph(escape_all_punctuation(lesson_.description));
-    add_labelled_paragraph(i18n("Author", "작성자"), lesson_.author);
+    add_labelled_paragraph(i18n("Author"), lesson_.author);
   }
   /// Adds what students see before they answer: title, text, diagrams, question, choices and goals.
   void add_task(std::size_t step_index) {
@@ -45,7 +45,7 @@ class LessonSheetBuilder {
     if (step.design && (step_index == 0 || step.design != lesson_.steps[step_index - 1].design))
       add_diagram(step.design->yaml);
     if (step.action == StepAction::compare) {
-      add_paragraph(i18n("Compared with:", "비교할 설계:"));
+      add_paragraph(i18n("Compared with:"));
       add_diagram(step.comparison_or_solution_design->yaml);
     }
     if (!step.question.empty()) add_paragraph("**" + escape_all_punctuation(step.question) + "**");
@@ -70,13 +70,13 @@ LessonSheet make_handout(const Lesson& lesson, Language language) {
   LessonSheetBuilder out(lesson, language);
   const std::string blank(48, '_');
   out.add_introduction();
-  out.add_labelled_paragraph(out.i18n("Name", "이름"), blank);
+  out.add_labelled_paragraph(out.i18n("Name"), blank);
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     out.add_task(i);
     const StepAction action = lesson.steps[i].action;
     if (action == StepAction::none) continue;
-    out.add_labelled_paragraph(
-        is_exercise(action) ? out.i18n("Answer", "답") : out.i18n("Result", "결과"), blank);
+    out.add_labelled_paragraph(is_exercise(action) ? out.i18n("Answer") : out.i18n("Result"),
+                               blank);
   }
   return out.sheet;
 }
@@ -85,30 +85,28 @@ LessonSheet make_teacher_notes(const Lesson& lesson, Language language,
                                const std::atomic<bool>& cancelled) {
   LessonSheetBuilder out(lesson, language);
   const Localiser& i18n = out.i18n;
-  out.add_paragraph(i18n("**Notes for the teacher**", "**교사용 해설**"));
+  out.add_paragraph(i18n("**Notes for the teacher**"));
   out.add_introduction();
   for (std::size_t i = 0; i < lesson.steps.size() && !cancelled; ++i) {
     const LessonStep& step = lesson.steps[i];
     const LessonStepFormatter texts(step, language);
     out.add_task(i);
     for (std::size_t h = 0; h < step.hints.size(); ++h)
-      out.add_paragraph(i18n("**Hint {}:** {}", "**힌트 {}:** {}", h + 1, step.hints[h]));
+      out.add_paragraph(i18n("**Hint {}:** {}", h + 1, step.hints[h]));
     const Grade solution_grade = grade_reference_solution(step, cancelled);
     if (step.action == StepAction::design_exercise) {
-      out.add_paragraph(step.comparison_or_solution_design
-                            ? i18n("**A solution:**", "**정답 예:**")
-                            : i18n("**Starting design:**", "**주어진 설계:**"));
+      out.add_paragraph(step.comparison_or_solution_design ? i18n("**A solution:**")
+                                                           : i18n("**Starting design:**"));
       if (step.comparison_or_solution_design)
         out.add_diagram(step.comparison_or_solution_design->yaml);
       out.add_goals(step, &solution_grade);
     } else if (step.is_scored()) {
-      out.add_labelled_paragraph(i18n("Correct answer", "정답"),
-                                 solution_grade.is_correct
-                                     ? texts.solution_text(solution_grade.result)
-                                     : i18n("none", "없음"));
+      out.add_labelled_paragraph(
+          i18n("Correct answer"),
+          solution_grade.is_correct ? texts.solution_text(solution_grade.result) : i18n("none"));
     }
     if (step.action != StepAction::find_exercise)
-      out.add_labelled_paragraph(i18n("Result", "결과"), texts.result_text(solution_grade.result));
+      out.add_labelled_paragraph(i18n("Result"), texts.result_text(solution_grade.result));
     out.add_paragraph(texts.explanation_markdown(solution_grade.result));
   }
   return out.sheet;
@@ -122,7 +120,7 @@ LessonSheet make_score_sheet(const Lesson& lesson, const HomeworkSubmission& hom
   out.add_paragraph(
       "## " +
       (homework.student_name.empty() ? "" : escape_all_punctuation(homework.student_name) + ": ") +
-      i18n("{} of {} correct", "{1}문제 중 {0}문제 정답", score.points, score.max_points));
+      i18n("{} of {} correct", score.points, score.max_points));
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const LessonStep& step = lesson.steps[i];
     const StudentStepAttempt& attempt = homework.attempts[i];
@@ -134,22 +132,20 @@ LessonSheet make_score_sheet(const Lesson& lesson, const HomeworkSubmission& hom
                                                                           : "–";
     out.add_paragraph(
         fmt::format("### {} {}\\. {}", mark, i + 1, escape_all_punctuation(step.title)));
-    out.add_labelled_paragraph(i18n("Question", "문제"), step.question);
+    out.add_labelled_paragraph(i18n("Question"), step.question);
     out.add_goals(step, grade ? &*grade : nullptr);
     const std::string answer = grade ? texts.answer_text(attempt, *grade) : "";
     const std::string effort = texts.checks_and_hints_text(attempt);
-    out.add_labelled_paragraph(i18n("Answer", "답"),
-                               (answer.empty() ? i18n("not answered", "없음") : answer) +
-                                   (effort.empty() ? "" : " (" + effort + ")"));
+    out.add_labelled_paragraph(i18n("Answer"), (answer.empty() ? i18n("not answered") : answer) +
+                                                   (effort.empty() ? "" : " (" + effort + ")"));
     if (!attempt.design_yaml.empty()) out.add_diagram(attempt.design_yaml);
     // Do not reveal the solution of an exercise that the student has not solved.
     if (!grade || (is_exercise(step.action) && !grade->is_correct)) continue;
     if (!grade->is_correct) {
-      out.add_labelled_paragraph(i18n("Correct answer", "정답"),
-                                 texts.solution_text(grade->result));
+      out.add_labelled_paragraph(i18n("Correct answer"), texts.solution_text(grade->result));
     }
     if (step.action != StepAction::find_exercise)
-      out.add_labelled_paragraph(i18n("Result", "결과"), texts.result_text(grade->result));
+      out.add_labelled_paragraph(i18n("Result"), texts.result_text(grade->result));
     out.add_paragraph(texts.explanation_markdown(grade->result));
   }
   return out.sheet;

@@ -14,7 +14,7 @@ namespace {
 
 std::string component_list(const Localiser& i18n, std::vector<std::string> names) {
   for (std::string& name : names) name = strip_failure_domain_prefix(name);
-  return names.empty() ? i18n("none", "없음") : i18n.join_names(names, 8);
+  return names.empty() ? i18n("none") : i18n.join_names(names, 8);
 }
 
 /// Formats an availability in %, with 2 or 3 digits after the leading nines and no trailing zeros.
@@ -24,7 +24,7 @@ std::string availability_text(const Localiser& i18n, double share, double half_w
                   : "100";
   if (digits.find('.') != std::string::npos) digits.erase(digits.find_last_not_of('0') + 1);
   if (digits.ends_with('.')) digits.pop_back();
-  return i18n("{} %", "{}%", digits);
+  return i18n("{} %", digits);
 }
 
 }  // namespace
@@ -61,16 +61,15 @@ std::string LessonStepFormatter::metric_text(const std::string& metric,
     return availability_text(i18n_, value, half_width);
   }
   if (metric == "downtime_change") {
-    return value < 0 ? i18n_("{} less", "{} 줄어듭니다", i18n_.duration(-value))
-                     : i18n_("{} more", "{} 늘어납니다", i18n_.duration(value));
+    return value < 0 ? i18n_("{} less", i18n_.duration(-value))
+                     : i18n_.in_context("downtime change")("{} more", i18n_.duration(value));
   }
   if (metric == "lost_change") {
-    return value > 0 ? i18n_("{} more", "{}건 늘어납니다", format_number(value))
-                     : i18n_("{} fewer", "{}건 줄어듭니다", format_number(std::abs(value)));
+    return value > 0 ? i18n_.in_context("writes")("{} more", format_number(value))
+                     : i18n_("{} fewer", format_number(std::abs(value)));
   }
   if (std::isinf(value)) {
-    return metric == "outage" ? i18n_("until repaired", "수리가 끝날 때까지")
-                              : i18n_("infinite", "무한대");
+    return metric == "outage" ? i18n_("until repaired") : i18n_("infinite");
   }
   if (metric == "price") return price_text(value);
   if (metric == "nines") return fmt::format("{:.2f}", value);
@@ -105,43 +104,39 @@ std::string LessonStepFormatter::explanation_markdown(const LessonStepResult& re
 std::string LessonStepFormatter::result_text(const LessonStepResult& result) const {
   const auto value_of = [&](const char* metric) { return metric_text(metric, result); };
   if (result.no_failure_injected) {
-    return i18n_("no failure was injected, because none of these components was up",
-                 "동작 중인 구성 요소가 없어 고장이 나지 않았음");
+    return i18n_("no failure was injected, because none of these components was up");
   }
   switch (step_.action) {
     case StepAction::show_spofs:
-      return i18n_("single points of failure: {}", "단일 장애점: {}", value_of("names"));
+      return i18n_("single points of failure: {}", value_of("names"));
     case StepAction::find_exercise:
       return value_of("names");
     case StepAction::inject_failures:
-      return i18n_("after the failure of {}: {}", "{} 고장: {}",
+      return i18n_("after the failure of {}: {}",
                    component_list(i18n_, step_.components_to_fail_or_find),
-                   result.metrics.at("outage") == 0 ? i18n_("no outage", "중단 없음")
+                   result.metrics.at("outage") == 0 ? i18n_("no outage")
                    : std::isinf(result.metrics.at("outage"))
-                       ? i18n_("down until repaired", "수리할 때까지 중단")
-                       : i18n_("down for {}", "{} 동안 중단", value_of("outage"))) +
+                       ? i18n_("down until repaired")
+                       : i18n_("down for {}", value_of("outage"))) +
              (step_.grading_metric == "serving"
-                  ? i18n_("; members serving requests: {}", ", 서비스 중인 구성원 {}개",
-                          value_of("serving"))
+                  ? i18n_("; members serving requests: {}", value_of("serving"))
               : result.metrics.at("lost_writes") > 0
-                  ? i18n_("; lost writes: {}", ", 쓰기 {}건 유실", value_of("lost_writes"))
+                  ? i18n_("; lost writes: {}", value_of("lost_writes"))
                   : "");
     case StepAction::compare:
       return i18n_("the second design has {} times the downtime and {} times as many outages",
-                   "두 번째 설계의 중단 시간은 {}배, 장애 횟수는 {}배", value_of("downtime_ratio"),
-                   value_of("outages_ratio"));
+                   value_of("downtime_ratio"), value_of("outages_ratio"));
     case StepAction::none:
       return {};
     default:
       if (!result.metrics.contains("downtime")) return {};
-      return i18n_("availability {}, downtime {} per year", "가용성 {}, 연간 중단 시간 {}",
-                   value_of("availability"), value_of("downtime")) +
+      return i18n_("availability {}, downtime {} per year", value_of("availability"),
+                   value_of("downtime")) +
              (step_.grading_metric == "outages"
-                  ? i18n_(", outages per year: {}", ", 장애 {}회", value_of("outages"))
+                  ? i18n_(", outages per year: {}", value_of("outages"))
               : step_.grading_metric == "lost_a_year"
-                  ? i18n_(", lost writes per year: {}", ", 쓰기 {}건 유실", value_of("lost_a_year"))
-              : step_.grading_metric == "nines"
-                  ? i18n_(", {} nines", ", {} 나인", value_of("nines"))
+                  ? i18n_(", lost writes per year: {}", value_of("lost_a_year"))
+              : step_.grading_metric == "nines" ? i18n_(", {} nines", value_of("nines"))
               : step_.grading_metric.starts_with("mt")
                   ? fmt::format(", MTBF {}, MTTR {}", value_of("mtbf"), value_of("mttr"))
                   : "");
@@ -153,9 +148,7 @@ std::string LessonStepFormatter::solution_text(const LessonStepResult& result) c
   if (step_.action == StepAction::calculation_exercise) {
     const double hours = result.metrics.at(step_.grading_metric) / 3600.0;
     return metric_text(step_.grading_metric, result) +
-           (hours >= 24 && std::isfinite(hours)
-                ? i18n_(" ({} h)", " ({}시간)", format_number(hours))
-                : "");
+           (hours >= 24 && std::isfinite(hours) ? i18n_(" ({} h)", format_number(hours)) : "");
   }
   std::vector<std::string> correct_answers;
   for (std::size_t i = 0; i < step_.answers.size(); ++i) {
@@ -171,23 +164,22 @@ std::string LessonStepFormatter::answer_text(const StudentStepAttempt& attempt,
   if (step_.action == StepAction::find_exercise)
     return component_list(i18n_, attempt.selected_names);
   if (step_.action == StepAction::calculation_exercise) return attempt.entered_answer_text;
-  if (!grade.result.metrics.contains("parts")) return i18n_("a design", "설계");
+  if (!grade.result.metrics.contains("parts")) return i18n_("a design");
   const auto parts = static_cast<std::uint64_t>(grade.result.metrics.at("parts"));
-  return i18n_("a design with {}", "구성 요소 {1}개의 설계", format_count(parts, "component"),
-               parts);
+  return i18n_("a design with {}", format_count(parts, "component"), parts);
 }
 
 std::string LessonStepFormatter::checks_and_hints_text(const StudentStepAttempt& attempt) const {
   std::vector<std::string> all;
   if (attempt.submission_count > 0) {
-    all.push_back(i18n_("{}", "채점 {1}회", format_count(attempt.submission_count, "check"),
-                        attempt.submission_count));
+    all.push_back(i18n_.in_context("checks")("{}", format_count(attempt.submission_count, "check"),
+                                             attempt.submission_count));
   }
   if (attempt.hints_shown > 0) {
-    all.push_back(
-        i18n_("{}", "힌트 {1}개", format_count(attempt.hints_shown, "hint"), attempt.hints_shown));
+    all.push_back(i18n_.in_context("hints")("{}", format_count(attempt.hints_shown, "hint"),
+                                            attempt.hints_shown));
   }
-  if (attempt.saw_solution) all.push_back(i18n_("solution viewed", "정답을 봄"));
+  if (attempt.saw_solution) all.push_back(i18n_("solution viewed"));
   return join(all, ", ");
 }
 
@@ -196,31 +188,23 @@ std::string LessonStepFormatter::rule_violation_text(
   const std::string& name = violation.offending_item_name;
   switch (violation.kind) {
     case DesignExerciseViolation::Kind::unlike_given_component:
-      return i18n_("{} matches no original component: duplicate one and keep its settings",
-                   "{}: 주어진 구성 요소와 다름. 주어진 것을 이중화하고 수치는 그대로 두세요.",
-                   name);
+      return i18n_("{} matches no original component: duplicate one and keep its settings", name);
     case DesignExerciseViolation::Kind::different_groups:
-      return i18n_("{} must be in the same groups as the original component",
-                   "{}: 주어진 구성 요소와 같은 그룹에 있어야 함", name);
+      return i18n_("{} must be in the same groups as the original component", name);
     case DesignExerciseViolation::Kind::different_dependencies:
-      return i18n_("{} must have the same dependencies as the original component",
-                   "{}: 주어진 구성 요소와 의존 대상이 같아야 함", name);
+      return i18n_("{} must have the same dependencies as the original component", name);
     case DesignExerciseViolation::Kind::fewer_domains:
-      return i18n_("{} must be in as many failure domains as the original component",
-                   "{}: 주어진 구성 요소처럼 장애 도메인 안에 있어야 함", name);
+      return i18n_("{} must be in as many failure domains as the original component", name);
     case DesignExerciseViolation::Kind::missing_link:
-      return i18n_("{} must have a link, like the original component",
-                   "{}: 주어진 구성 요소처럼 링크가 있어야 함", name);
+      return i18n_("{} must have a link, like the original component", name);
     case DesignExerciseViolation::Kind::unlike_given_link:
-      return i18n_("link {} matches no link in the starting design", "{}: 주어진 링크와 다름",
-                   name);
+      return i18n_("link {} matches no link in the starting design", name);
     case DesignExerciseViolation::Kind::value_out_of_range:
-      return i18n_("value outside the allowed range: {}", "허용 범위: {}", name);
+      return i18n_("value outside the allowed range: {}", name);
     case DesignExerciseViolation::Kind::changed_entry:
       break;
   }
-  return i18n_("'{}' must be the same as in the starting design",
-               "'{}' 항목은 주어진 설계와 같아야 함", name);
+  return i18n_("'{}' must be the same as in the starting design", name);
 }
 
 std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_lines(
@@ -231,45 +215,38 @@ std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_line
     if (grade == nullptr || !grade->is_met_by_goal.contains(metric)) return lines.push_back({text});
     const LessonStepResult& result = grade->result;
     const bool is_met = grade->is_met_by_goal.at(metric);
-    if (current_metric != nullptr)
-      text += i18n_("; now {}", ", 현재 {}", metric_text(current_metric, result));
+    if (current_metric != nullptr) text += i18n_("; now {}", metric_text(current_metric, result));
     if (result.simulated_availability && std::string_view(metric) == "availability") {
       const double target = goals.min_availability.value_or(0.0);
       text += result.simulated_availability->low < target &&
                       target < result.simulated_availability->high
-                  ? i18n_(" (simulated, within the margin of error)", " (시뮬레이션, 오차 범위 안)")
-                  : i18n_(" (simulated)", " (시뮬레이션)");
+                  ? i18n_(" (simulated, within the margin of error)")
+                  : i18n_(" (simulated)");
     }
     lines.push_back({text, is_met});
   };
   if (goals.min_availability) {
     add("availability",
-        i18n_("At least {} available", "가용성 {} 이상",
-              i18n_.exact_percent(*goals.min_availability)),
+        i18n_("At least {} available", i18n_.exact_percent(*goals.min_availability)),
         "availability");
   }
   if (goals.max_spofs) {
     const auto max_count = static_cast<std::uint64_t>(*goals.max_spofs);
     add("points",
-        max_count == 0 ? i18n_("No single point of failure", "단일 장애점 없음")
-                       : i18n_("At most {} of failure", "단일 장애점 {1}개 이하",
-                               format_count(max_count, "single point"), max_count),
+        max_count == 0
+            ? i18n_("No single point of failure")
+            : i18n_("At most {} of failure", format_count(max_count, "single point"), max_count),
         grade != nullptr && grade->result.weak_point_names.empty() ? nullptr : "names");
   }
   if (goals.max_components) {
     const auto max_count = static_cast<std::uint64_t>(*goals.max_components);
-    add("parts",
-        i18n_("At most {}", "구성 요소 {1}개 이하", format_count(max_count, "component"),
-              max_count),
-        "parts");
+    add("parts", i18n_("At most {}", format_count(max_count, "component"), max_count), "parts");
   }
-  if (goals.budget)
-    add("price", i18n_("Cost at most {}", "비용 {} 이하", price_text(*goals.budget)), "price");
+  if (goals.budget) add("price", i18n_("Cost at most {}", price_text(*goals.budget)), "price");
   if (grade != nullptr && grade->rule_violation)
     lines.push_back({rule_violation_text(*grade->rule_violation), false});
   if (grade != nullptr && !grade->load_error.empty()) {
-    lines.push_back(
-        {i18n_("The design is invalid: ", "설계에 오류가 있음: ") + grade->load_error, false});
+    lines.push_back({i18n_("The design is invalid: ") + i18n_(grade->load_error), false});
   }
   return lines;
 }
@@ -277,43 +254,35 @@ std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_line
 std::string LessonStepFormatter::task_text() const {
   const std::string& metric = step_.grading_metric;
   if (step_.action == StepAction::find_exercise) {
-    return metric == kFindSpofs
-               ? i18n_("Select all single points of failure", "단일 장애점 모두 선택하기")
+    return metric == kFindSpofs ? i18n_("Select all single points of failure")
            : metric == kFindLargestCause
-               ? i18n_("Select the component that causes the most downtime",
-                       "중단 시간의 가장 큰 원인 선택하기")
-               : i18n_("Select the weak points", "잘못된 곳 선택하기");
+               ? i18n_("Select the component that causes the most downtime")
+               : i18n_("Select the weak points");
   }
-  return metric == "availability" ? i18n_("Calculate the availability", "가용성 계산하기")
-         : metric == "downtime"
-             ? i18n_("Calculate the downtime per year", "연간 중단 시간 계산하기")
-         : metric == "mtbf" ? i18n_("Calculate the mean uptime between outages (MTBF)",
-                                    "평균 장애 간격(MTBF) 계산하기")
-                            : i18n_("Calculate the mean outage duration (MTTR)",
-                                    "평균 장애 지속 시간(MTTR) 계산하기");
+  return metric == "availability" ? i18n_("Calculate the availability")
+         : metric == "downtime"   ? i18n_("Calculate the downtime per year")
+         : metric == "mtbf"       ? i18n_("Calculate the mean uptime between outages (MTBF)")
+                                  : i18n_("Calculate the mean outage duration (MTTR)");
 }
 
 std::string LessonStepFormatter::wrong_selection_feedback(const Grade& grade) const {
   if (!grade.wrong_selections.empty()) {
-    return i18n_("{} should not be selected", "{} 아님",
-                 component_list(i18n_, grade.wrong_selections));
+    return i18n_("{} should not be selected", component_list(i18n_, grade.wrong_selections));
   }
-  return i18n_("{} more to find", "{}개 더 있음", grade.missed_selection_count);
+  return i18n_("{} more to find", grade.missed_selection_count);
 }
 
 std::string LessonStepFormatter::wrong_calculation_feedback(const Grade& grade) const {
   if (!grade.entered_value) {
     return step_.grading_metric == "availability"
-               ? i18n_("enter a percentage, such as 99.5 %", "99.5%처럼 쓰세요.")
-               : i18n_("enter a time with a unit, such as 2.5 h",
-                       "2.5시간처럼 단위와 함께 쓰세요.");
+               ? i18n_("enter a percentage, such as 99.5 %")
+               : i18n_("enter a time with a unit, such as 2.5 h");
   }
   const double value = grade.result.metrics.at(step_.grading_metric);
   if (step_.grading_metric == "availability" &&
       std::abs(*grade.entered_value - value) < 0.25 * (1.0 - value))
-    return i18n_("close, but more digits are needed", "비슷하지만 자릿수가 더 필요함");
-  return *grade.entered_value > value ? i18n_("too high", "너무 큼")
-                                      : i18n_("too low", "너무 작음");
+    return i18n_("close, but more digits are needed");
+  return *grade.entered_value > value ? i18n_("too high") : i18n_("too low");
 }
 
 std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::goal_lines(

@@ -65,24 +65,20 @@ std::string money_comparison_text(const PurchaseReportFormatter& p, const Candid
   const std::string amount = p.rounded_money_text(std::fabs(spending));
   const bool is_cheaper = spending < -spending_tolerance(p);
   const bool is_costlier = spending > spending_tolerance(p);
-  std::string text =
-      is_cheaper ? i18n("saves {} over {}", "{1} 동안 지출은 {0} 적", amount, p.lifetime_text())
-      : is_costlier
-          ? i18n("costs {} more over {}", "{1} 동안 지출은 {0} 많", amount, p.lifetime_text())
-          : i18n("needs the same spending", "지출은 같");
+  std::string text = is_cheaper    ? i18n("saves {} over {}", amount, p.lifetime_text())
+                     : is_costlier ? i18n("costs {} more over {}", amount, p.lifetime_text())
+                                   : i18n("needs the same spending");
   const Estimate lost = monetary_losses_vs_best(p, design, 1.0);
   const Estimate avoided = monetary_losses_vs_best(p, design, -1.0);
   // The Korean phrases above are stems, which take their ending here.
   if (p.has_priced_losses() && lost.low > 0) {
     return text + i18n(is_costlier ? " and loses {} more." : ", but loses {} more.",
-                       is_costlier ? "고 손실도 {} 많습니다." : "지만 손실이 {} 많습니다.",
                        p.rounded_money_text(lost));
   }
   if (p.has_priced_losses() && avoided.low > 0) {
-    return text +
-           i18n(" and loses {} less.", "고 손실은 {} 적습니다.", p.rounded_money_text(avoided));
+    return text + i18n(" and loses {} less.", p.rounded_money_text(avoided));
   }
-  return text + i18n(".", "습니다.");
+  return text + i18n.in_context("after a stem")(".");
 }
 
 std::string downtime_comparison_text(const PurchaseReportFormatter& p,
@@ -90,16 +86,13 @@ std::string downtime_comparison_text(const PurchaseReportFormatter& p,
   const std::string downtime = p.rounded_duration_text(design.downtime_per_year_s);
   const std::string best_downtime = p.rounded_duration_text(p.best_design()->downtime_per_year_s);
   const Estimate& extra_s = design.downtime_vs_best_s;
-  if (!(extra_s.low > 0) && !(extra_s.high < 0))
-    return p.i18n("No clear difference in downtime.", "중단 시간에는 뚜렷한 차이가 없습니다.");
+  if (!(extra_s.low > 0) && !(extra_s.high < 0)) return p.i18n("No clear difference in downtime.");
   if (downtime != best_downtime) {
-    return p.i18n("Its yearly downtime is {}, against {}.", "연간 중단은 {1} 대신 {0}입니다.",
-                  downtime, best_downtime);
+    return p.i18n("Its yearly downtime is {}, against {}.", downtime, best_downtime);
   }
   return extra_s.low > 0
-             ? p.i18n("Yearly downtime rises by {}.", "연간 중단은 {} 늘어납니다.",
-                      p.rounded_duration_text(extra_s))
-             : p.i18n("Yearly downtime falls by {}.", "연간 중단은 {} 줄어듭니다.",
+             ? p.i18n("Yearly downtime rises by {}.", p.rounded_duration_text(extra_s))
+             : p.i18n("Yearly downtime falls by {}.",
                       p.rounded_duration_text(map_decreasing(extra_s, std::negate<>())));
 }
 
@@ -112,20 +105,16 @@ std::string data_loss_comparison_text(const PurchaseReportFormatter& p,
     const std::optional<Estimate> best = losses_per_year(*p.best_design(), kind);
     if (!own || !best || !(own->low > best->high || own->high < best->low)) continue;
     if (kind == DataLossKind::lost_write) {
-      text +=
-          own->value > 0
-              ? p.i18n(" It loses {} writes a year, against {}.",
-                       " 연간 쓰기 유실은 {}입니다(권고안: {}).", p.count_text(*own),
-                       best->value > 0 ? p.count_text(*best) : p.i18n("none seen", "관측되지 않음"))
-              : p.i18n(" No lost writes were seen, against {} a year.",
-                       " 쓰기 유실은 관측되지 않았습니다(권고안은 연간 {}).", p.count_text(*best));
+      text += own->value > 0
+                  ? p.i18n(" It loses {} writes a year, against {}.", p.count_text(*own),
+                           best->value > 0 ? p.count_text(*best) : p.i18n("none seen"))
+                  : p.i18n(" No lost writes were seen, against {} a year.", p.count_text(*best));
     } else if (own->value > 0 && best->value > 0) {
-      text += p.i18n(
-          " A data loss once in {} instead of {}.", " 데이터 유실은 {1} 대신 {0}에 한 번입니다.",
-          mean_time_between_events_text(p, *own), mean_time_between_events_text(p, *best));
+      text +=
+          p.i18n(" A data loss once in {} instead of {}.", mean_time_between_events_text(p, *own),
+                 mean_time_between_events_text(p, *best));
     } else if (own->value > 0) {
-      text += p.i18n(" A data loss once in {}.", " 데이터 유실은 {}에 한 번입니다.",
-                     mean_time_between_events_text(p, *own));
+      text += p.i18n(" A data loss once in {}.", mean_time_between_events_text(p, *own));
     }
   }
   return text;
@@ -137,13 +126,13 @@ std::string cheaper_design_text(const PurchaseReportFormatter& p, const Candidat
                            data_loss_comparison_text(p, design) + " " +
                            capitalise(yearly_downtime_text(p, design));
   if (design.compliance == ObjectiveCompliance::inconclusive) {
-    return text + i18n("; may not meet the objectives.", ", 목표 충족 여부 불확실.");
+    return text + i18n("; may not meet the objectives.");
   }
   if (design.compliance == ObjectiveCompliance::meets) return text + ".";
   if (design.assessment.objectives.size() == 1 &&
       p.is_downtime_objective(design.assessment.objectives.front()))
-    return text + i18n("; misses the objective.", ", 목표 미달.");
-  return text + i18n("; misses the objective for {}.", ", 목표 미달({}).",
+    return text + i18n("; misses the objective.");
+  return text + i18n("; misses the objective for {}.",
                      i18n.join_names(describe_missed_objectives(p, design)));
 }
 
@@ -162,16 +151,14 @@ std::string alternative_text(const PurchaseReportFormatter& p, const CandidateDe
   const Estimate extra_cost = observed_cost_vs_best(p, design);
   if (&design == p.design_at(p.purchase.runner_up_index)) {
     const bool shows_difference = p.has_priced_losses() && extra_cost.low > 0;
-    text +=
-        i18n(" It costs {} upfront and {} in total{}.", " 초기 비용은 {}, 합계는 {}{}입니다.",
-             p.exact_money(design.costs.upfront), total_cost_text(p, design.costs),
-             shows_difference ? i18n(" ({} more)", "({} 더 듦)", p.rounded_money_text(extra_cost))
-                              : "") +
-        parts_difference_text(p, design);
+    text += i18n(" It costs {} upfront and {} in total{}.", p.exact_money(design.costs.upfront),
+                 total_cost_text(p, design.costs),
+                 shows_difference ? i18n(" ({} more)", p.rounded_money_text(extra_cost)) : "") +
+            parts_difference_text(p, design);
   }
   text += " " + downtime_comparison_text(p, design) + data_loss_comparison_text(p, design);
   if (design.compliance == ObjectiveCompliance::misses) {
-    return text + i18n(" It misses the objective for {}.", " 목표 미달({}).",
+    return text + i18n(" It misses the objective for {}.",
                        i18n.join_names(describe_missed_objectives(p, design)));
   }
   if (design.break_even_downtime_price && std::isfinite(design.break_even_downtime_price->high) &&
@@ -183,9 +170,8 @@ std::string alternative_text(const PurchaseReportFormatter& p, const CandidateDe
     text +=
         p.has_priced_losses()
             ? i18n(" Worth it if downtime costs over {} an hour beyond the losses counted here.",
-                   " 여기서 계산한 것 외에 중단 1시간의 손실이 {}보다 크면 이득입니다.", price)
-            : i18n(" Worth it if downtime costs over {} an hour.",
-                   " 중단 1시간의 손실이 {}보다 크면 이득입니다.", price);
+                   price)
+            : i18n(" Worth it if downtime costs over {} an hour.", price);
   }
   return text;
 }
@@ -237,8 +223,7 @@ std::vector<std::string> cheaper_design_texts(const PurchaseReportFormatter& p,
   }
   if (too_small != nullptr && texts.size() < max_count) {
     texts.push_back(design_name_html(p, *too_small) +
-                    p.i18n(": too little capacity even with no failures.",
-                           ": 모두 정상이어도 용량이 부족합니다."));
+                    p.i18n(": too little capacity even with no failures."));
   }
   return texts;
 }
@@ -275,9 +260,8 @@ std::vector<ReportSection> alternatives_sections(const PurchaseReportFormatter& 
   const Localiser& i18n = p.i18n;
   const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
   const std::size_t max_cheaper = detail == Detail::full ? 3 : detail == Detail::reduced ? 2 : 1;
-  const ReportSection cheaper{i18n("Why not spend less?", "더 싼 안을 고르지 않은 이유"),
-                              cheaper_design_texts(p, max_cheaper)};
-  ReportSection costlier{i18n("What more money buys", "비용을 더 들이면 얻는 것")};
+  const ReportSection cheaper{i18n("Why not spend less?"), cheaper_design_texts(p, max_cheaper)};
+  ReportSection costlier{i18n("What more money buys")};
   const std::vector<const CandidateDesign*> better = costlier_designs_worth_naming(p);
   for (const CandidateDesign* const design : first_n(better, detail == Detail::full ? 2 : 1)) {
     if (detail != Detail::minimal || runner_up == nullptr)
@@ -285,22 +269,18 @@ std::vector<ReportSection> alternatives_sections(const PurchaseReportFormatter& 
   }
   std::vector<std::string> notes;
   if (runner_up == nullptr) {
-    notes.push_back(i18n("No other design is known to meet the objectives.",
-                         "목표 충족이 확인된 다른 안은 없습니다."));
+    notes.push_back(i18n("No other design is known to meet the objectives."));
   }
   if (cheaper.paragraphs.empty() && designs_that_spend(p, -1.0).empty()) {
-    notes.push_back(i18n("No design compared needs less spending.",
-                         "지출이 더 적은 안은 비교 대상에 없었습니다."));
+    notes.push_back(i18n("No design compared needs less spending."));
   }
   if (designs_that_spend(p, 1.0).empty()) {
-    notes.push_back(i18n("No design compared needs more spending.",
-                         "지출이 더 많은 안은 비교 대상에 없었습니다."));
+    notes.push_back(i18n("No design compared needs more spending."));
   } else if (better.empty() && (runner_up == nullptr || spending_vs_best(p, *runner_up) <= 0)) {
-    notes.push_back(i18n("More spending buys no clear drop in downtime.",
-                         "더 비싼 안에서 중단이 줄어드는 것은 확인되지 않았습니다."));
+    notes.push_back(i18n("More spending buys no clear drop in downtime."));
   }
   if (runner_up != nullptr) notes.insert(notes.begin(), alternative_text(p, *runner_up));
-  return {{i18n("The runner-up", "차선책"), {join(notes, " ")}}, cheaper, costlier};
+  return {{i18n("The runner-up"), {join(notes, " ")}}, cheaper, costlier};
 }
 
 }  // namespace nines::report::purchase

@@ -19,9 +19,7 @@ constexpr std::size_t kMaxDesignRows = 30;
 
 std::string omitted_rows_html(const PurchaseReportFormatter& p, std::size_t total,
                               std::size_t shown = kMaxAssumptionRows) {
-  return total > shown
-             ? html_tag("p", p.i18n("And {} more.", "그 밖에 {}개.", format_integer(total - shown)))
-             : "";
+  return total > shown ? html_tag("p", p.i18n("And {} more.", format_integer(total - shown))) : "";
 }
 
 /// Formats a share as a whole percentage. For 0 or 100, shows a confidence limit ("<1", ">99").
@@ -34,16 +32,15 @@ std::string percent_cell(const Estimate& share) {
 std::vector<std::string> assumption_cells(const PurchaseReportFormatter& p,
                                           const InputAssumption& a) {
   const Localiser& i18n = p.i18n;
-  const std::string source = a.input.citation.empty()
-                                 ? html_tag("span", i18n("none given", "없음"), "none")
+  const std::string source = a.input.citation.empty() ? html_tag("span", i18n("none given"), "none")
                              : a.input.citation == "round" || a.input.citation == "guess"
-                                 ? html_tag("span", i18n("guessed", "어림값"), "none")
+                                 ? html_tag("span", i18n("guessed"), "none")
                                  : html_tag("cite", escape_html(a.input.citation));
   std::string value = p.input_value_text(a.input.text_as_written);
   const std::string spread = readable_value(i18n, a.input.text_as_written).spread;
   if (!spread.empty()) value += html_tag("small", escape_html(spread));
   if (a.varies_by_design) {
-    value += html_tag("small", i18n("others differ in this value", "다른 안에서는 값이 다름"));
+    value += html_tag("small", i18n("others differ in this value"));
   }
   return {p.as_sentence_start(p.assumption_name(a)), value, source};
 }
@@ -53,19 +50,18 @@ std::string assumption_rows_html(const PurchaseReportFormatter& p, const InputAs
   const Localiser& i18n = p.i18n;
   if (a.sensitivity_trials.empty()) {
     return html_tag("tr", cells_html(assumption_cells(p, a)) +
-                              cells_html({"–", "–", i18n("not tested", "바꿔 보지 않음")}, "soft"));
+                              cells_html({"–", "–", i18n("not tested")}, "soft"));
   }
   std::string input_cells = join(assumption_cells(p, a), "", [&](const std::string& cell) {
     return fmt::format(R"(<td rowspan="{}">{}</td>)", a.sensitivity_trials.size(), cell);
   });
   std::string rows;
   for (const SensitivityTrial& t : a.sensitivity_trials) {
-    const std::string downtime = t.downtime_per_year_s
-                                     ? p.rounded_duration_text(*t.downtime_per_year_s)
-                                     : i18n("too small", "용량 부족");
-    const std::string choice = !t.is_conclusive ? i18n("undecided", "미정")
+    const std::string downtime =
+        t.downtime_per_year_s ? p.rounded_duration_text(*t.downtime_per_year_s) : i18n("too small");
+    const std::string choice = !t.is_conclusive ? i18n("undecided")
                                : t.chosen_index == p.purchase.chosen_index
-                                   ? i18n("unchanged", "같음")
+                                   ? i18n("unchanged")
                                    : html_tag("span", p.sensitivity_outcome_text(t), "miss");
     rows +=
         html_tag("tr", std::exchange(input_cells, "") +
@@ -82,12 +78,11 @@ std::string assumptions_table_html(const PurchaseReportFormatter& p) {
   });
   const bool has_trials = std::ranges::any_of(
       assumptions, [](const InputAssumption& a) { return !a.sensitivity_trials.empty(); });
-  std::vector<std::string> headers{"", i18n("Value", "값"), i18n("Source", "출처")};
+  std::vector<std::string> headers{"", i18n("Value"), i18n("Source")};
   if (has_trials) {
-    append(headers,
-           std::vector{i18n("Tested", "바꿔 본 값"), i18n("Yearly downtime", "이때 연간 중단"),
-                       p.is_single_design() ? i18n("Objective", "이때 목표")
-                                            : i18n("Choice", "이때 선택")});
+    append(headers, std::vector{i18n("Tested"), i18n.in_context("in that case")("Yearly downtime"),
+                                p.is_single_design() ? i18n.in_context("in that case")("Objective")
+                                                     : i18n("Choice")});
   }
   // Each input is a row group of its own, which a page break does not split.
   const std::string rows = join(first_n(assumptions, kMaxAssumptionRows),
@@ -99,9 +94,8 @@ std::string assumptions_table_html(const PurchaseReportFormatter& p) {
   if (rows.empty()) return {};
   const std::string note =
       i18n("Inputs were changed one at a time, in all designs that use them. Downtime is for {}.",
-           "값은 한 번에 하나씩, 그 값을 쓰는 모든 안에서 바꾸었습니다. 중단 시간의 기준: {}.",
            p.design_name(*p.best_design()));
-  return html_tag("h2", i18n("Assumptions", "가정")) + table_html(headers, rows) +
+  return html_tag("h2", i18n("Assumptions")) + table_html(headers, rows) +
          omitted_rows_html(p, assumptions.size()) + (has_trials ? html_tag("p", note, "note") : "");
 }
 
@@ -109,30 +103,27 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
   const Localiser& i18n = p.i18n;
   const DesignAssessment& assessment = d.assessment;
   if (!assessment.invalid_reason.empty()) {
-    return html_tag("span", i18n("invalid", "유효하지 않음"), "miss") +
-           html_tag("small", escape_html(assessment.invalid_reason));
+    return html_tag("span", i18n("invalid"), "miss") +
+           html_tag("small", escape_html(assessment.invalid_reason.english()));
   }
   if (&d == p.best_design() && p.has_conclusive_choice())
-    return p.is_single_design() ? i18n("meets", "충족") : i18n("chosen", "선택");
+    return p.is_single_design() ? i18n("meets") : i18n.in_context("verdict")("chosen");
   if (d.compliance == ObjectiveCompliance::misses) {
     const double excess_s =
         d.downtime_per_year_s.value - p.purchase.yearly_downtime_budget_s.value_or(HUGE_VAL);
     const std::string text =
-        excess_s <= 0
-            ? i18n("misses: {}", "미달: {}", i18n.join_names(describe_missed_objectives(p, d)))
+        excess_s <= 0 ? i18n("misses: {}", i18n.join_names(describe_missed_objectives(p, d)))
         : assessment.overload_cause
-            ? i18n("too small: {} over the error budget", "용량 부족: {} 초과",
-                   p.rounded_duration_text(excess_s))
-            : i18n("{} over the error budget", "중단 {} 초과", p.rounded_duration_text(excess_s));
+            ? i18n("too small: {} over the error budget", p.rounded_duration_text(excess_s))
+            : i18n("{} over the error budget", p.rounded_duration_text(excess_s));
     return html_tag("span", text, "miss");
   }
-  if (!p.has_conclusive_choice() || !d.has_estimates()) return i18n("undecided", "미정");
+  if (!p.has_conclusive_choice() || !d.has_estimates()) return i18n("undecided");
   if (d.cost_vs_best.value >= p.purchase.cost_tolerance_per_year * p.lifetime_years()) {
-    return i18n("costs {} more", "{} 더 듦", format_money(d.cost_vs_best.value));
+    return i18n("costs {} more", format_money(d.cost_vs_best.value));
   }
-  return d.compliance == ObjectiveCompliance::meets
-             ? i18n("about the same cost", "비용 거의 같음")
-             : i18n("may not meet the objectives", "목표 충족 여부 불확실");
+  return d.compliance == ObjectiveCompliance::meets ? i18n("about the same cost")
+                                                    : i18n("may not meet the objectives");
 }
 
 /// Returns the kinds of data loss that some design has.
@@ -195,10 +186,8 @@ std::string objectives_html(const PurchaseReportFormatter& p, const CandidateDes
                        "n"));
   }
   if (rows.empty()) return {};
-  return html_tag("h2", i18n("Objectives: {}", "목표: {}", p.design_name(best))) +
-         table_html({"", i18n("Objective", "목표"), i18n("Mean", "평균"),
-                     i18n("Years met, of 100", "충족하는 해(100년 중)")},
-                    rows, 1, 4);
+  return html_tag("h2", i18n("Objectives: {}", p.design_name(best))) +
+         table_html({"", i18n("Objective"), i18n("Mean"), i18n("Years met, of 100")}, rows, 1, 4);
 }
 
 }  // namespace
@@ -210,13 +199,11 @@ std::string cells_html(const std::vector<std::string>& texts, const char* css_cl
 std::string estimate_html(const Localiser& i18n, const Estimate& e,
                           const std::function<std::string(double)>& format) {
   if (lacks_upper_limit(e)) {
-    return format(e.value) + html_tag("small", e.low > 0
-                                                   ? i18n("{} or more", "{} 이상", format(e.low))
-                                                   : i18n("too few runs", "실행 부족"));
+    return format(e.value) +
+           html_tag("small", e.low > 0 ? i18n("{} or more", format(e.low)) : i18n("too few runs"));
   }
   if (format(e.low) == format(e.high)) return format(e.value);
-  return format(e.value) +
-         html_tag("small", i18n("{} to {}", "{}~{}", format(e.low), format(e.high)));
+  return format(e.value) + html_tag("small", i18n("{} to {}", format(e.low), format(e.high)));
 }
 
 std::string table_html(const std::vector<std::string>& headers, const std::string& rows,
@@ -237,13 +224,12 @@ std::string assumptions_html(const PurchaseReportFormatter& p) {
     omissions += html_tag("p", html_tag("b", p.as_sentence_start(label) + ".") + " " + sentence);
   if (!p.purchase.currency.empty()) {
     omissions +=
-        html_tag("p", html_tag("b", i18n("Price changes.", "가격 변동.")) +
+        html_tag("p", html_tag("b", i18n("Price changes.")) +
                           i18n(" Today's prices apply for {}: no inflation, interest or tax.",
-                               " {} 내내 오늘 가격입니다. 물가 상승, 이자, 세금은 넣지 않았습니다.",
                                p.lifetime_text()));
   }
   if (!omissions.empty())
-    omissions.insert(0, html_tag("h2", i18n("Not modelled", "반영하지 않은 항목")));
+    omissions.insert(0, html_tag("h2", i18n.in_context("purchase")("Not modelled")));
   return all_parts_html(p) + assumptions_table_html(p) + omissions;
 }
 
@@ -252,23 +238,23 @@ std::string cost_breakdown_html(const PurchaseReportFormatter& p) {
   const CandidateDesign& best = *p.best_design();
   const Localiser& i18n = p.i18n;
   const LifetimeCosts& c = best.costs;
-  std::vector<std::string> headers{i18n("Purchase", "구매"), i18n("Running", "운영")};
+  std::vector<std::string> headers{i18n("Purchase"), i18n("Running")};
   std::vector<std::string> cells{format_money(c.purchases()), format_money(c.running_costs)};
   if (c.residual_value >= 0.5) {
-    headers.push_back(i18n("Residual value", "잔존 가치"));
+    headers.push_back(i18n("Residual value"));
     cells.push_back("−" + format_money(c.residual_value));
   }
-  const auto add = [&](const Estimate& cost, const char* english, const char* korean) {
+  const auto add = [&](const Estimate& cost, const char* heading) {
     if (!(cost.high > 0)) return;
-    headers.push_back(i18n(english, korean));
+    headers.push_back(i18n.in_context("cost")(heading));
     cells.push_back(estimate_html(p.i18n, cost, format_money));
   };
-  add(c.repairs, "Repairs", "수리");
-  add(c.downtime, "Downtime", "중단 손실");
-  add(c.failed_requests, "Failed requests", "요청 실패");
-  add(c.lost_writes, "Lost writes", "쓰기 유실");
-  add(c.data_losses, "Data losses", "데이터 유실");
-  add(c.total, "Total", "합계");
+  add(c.repairs, "Repairs");
+  add(c.downtime, "Downtime");
+  add(c.failed_requests, "Failed requests");
+  add(c.lost_writes, "Lost writes");
+  add(c.data_losses, "Data losses");
+  add(c.total, "Total");
   std::string year_rows;
   for (std::size_t y = 0; y < best.year_forecasts.size() && p.purchase.varies_by_year; ++y) {
     const YearForecast& year = best.year_forecasts[y];
@@ -278,18 +264,16 @@ std::string cost_breakdown_html(const PurchaseReportFormatter& p) {
                               p.rounded_duration_text(year.downtime_s)},
                              "n"));
   }
-  return html_tag("h2", i18n("Costs over {} in {}: {}", "{} 비용({}): {}", p.lifetime_text(),
+  return html_tag("h2", i18n("Costs over {} in {}: {}", p.lifetime_text(),
                              escape_html(p.purchase.currency), p.design_name(best))) +
          table_html(headers, html_tag("tr", cells_html(cells, "n")), 0, headers.size()) +
          (year_rows.empty()
               ? ""
-              : table_html({i18n("Year", "연도"), i18n("Spending", "지출"), i18n("Losses", "손실"),
-                            i18n("Downtime", "중단")},
+              : table_html({i18n("Year"), i18n("Spending"), i18n("Losses"),
+                            i18n.in_context("purchase")("Downtime")},
                            year_rows, 1, 4) +
                     html_tag("p", i18n("Yearly values come from separate runs, so their losses may "
-                                       "not add up to the total.",
-                                       "연도별 수치는 별도의 실행에서 얻었으므로 손실의 합이 위 "
-                                       "수치와 다를 수 있습니다.")));
+                                       "not add up to the total.")));
 }
 
 std::string all_designs_html(const PurchaseReportFormatter& p) {
@@ -301,22 +285,21 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
                       !d->was_resimulated, !d->has_estimates(), d->costs.total.value);
   });
   std::vector<std::string> headers{"",
-                                   i18n("Purchase", "구매"),
-                                   i18n("Running", "운영"),
-                                   i18n("Repairs", "수리"),
-                                   i18n("Losses", "손실"),
-                                   i18n("Total", "합계"),
+                                   i18n("Purchase"),
+                                   i18n("Running"),
+                                   i18n("Repairs"),
+                                   i18n("Losses"),
+                                   i18n("Total"),
                                    p.downtime_label()};
   for (const DataLossKind kind : data_loss_columns(p)) {
-    headers.push_back(kind == DataLossKind::lost_write
-                          ? i18n("Lost writes a year", "연간 쓰기 유실")
-                          : i18n("Data losses a year", "연간 데이터 유실"));
+    headers.push_back(kind == DataLossKind::lost_write ? i18n("Lost writes a year")
+                                                       : i18n("Data losses a year"));
   }
-  headers.push_back(i18n("Good years of 100", "충족하는 해(100년 중)"));
-  headers.push_back(i18n("Reason", "이유"));
+  headers.push_back(i18n("Good years of 100"));
+  headers.push_back(i18n("Reason"));
   const std::string rows = join(first_n(designs, kMaxDesignRows), "",
                                 [&](const CandidateDesign* d) { return design_row_html(p, *d); });
-  std::string out = html_tag("h2", i18n("All designs compared", "비교한 모든 안")) +
+  std::string out = html_tag("h2", i18n("All designs compared")) +
                     html_tag("div", table_html(headers, rows, 1, headers.size() - 1), "designs") +
                     omitted_rows_html(p, designs.size(), kMaxDesignRows);
   if (p.best_design() == nullptr) return out;
@@ -326,9 +309,6 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
              i18n("In {}, over {}; purchases are net of their residual value. A good year meets "
                   "the availability objective. Grey: {} confidence interval, covering simulation "
                   "error but not errors in the inputs.",
-                  "단위: {}, {} 합계. 구매는 잔존 가치를 뺀 금액입니다. 충족하는 해: 가용성 목표를 "
-                  "충족하는 해. 회색: 시뮬레이션 오차 범위({})이며 가정의 오류는 들어 있지 "
-                  "않습니다.",
                   escape_html(p.purchase.currency), p.lifetime_text(),
                   with_non_breaking_spaces(
                       i18n.exact_percent(p.best_design()->compiled->campaign.confidence))),
@@ -339,35 +319,29 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
 MethodRows plan_method_rows(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
-  std::string runs =
-      i18n("{1} runs of {0} to choose", "한 번에 {0}: 선택에 {1}회",
-           p.period_text(purchase.horizon_s), format_integer(purchase.plan_run_count));
+  std::string runs = i18n("{1} runs of {0} to choose", p.period_text(purchase.horizon_s),
+                          format_integer(purchase.plan_run_count));
   if (purchase.comparison_runs_per_design > 0) {
-    runs += i18n(", then {0} per finalist ({1} of the designs)", ", 이어서 {1}개 안마다 {0}회",
+    runs += i18n(", then {0} per finalist ({1} of the designs)",
                  format_integer(purchase.comparison_runs_per_design),
                  std::ranges::count_if(purchase.designs, &CandidateDesign::was_resimulated));
   }
   MethodRows rows{
-      {i18n("Method", "방법"),
+      {i18n("Method"),
        i18n("Simulation. Components with the same name fail at the same times in all designs. "
-            "Overload counts as downtime.",
-            "시뮬레이션. 이름이 같은 구성 요소는 모든 안에서 같은 때에 고장 남. 과부하는 중단으로 "
-            "셈.")},
-      {i18n("Runs", "실행"), runs + i18n(". Seed {}.", ". 시드 {}.", purchase.seed)},
-      {i18n("Confidence", "선택의 신뢰 수준"),
+            "Overload counts as downtime.")},
+      {i18n("Runs"), runs + i18n(". Seed {}.", purchase.seed)},
+      {i18n("Confidence"),
        purchase.is_conclusive
            ? i18n("{}, covering simulation error only. Costs within {} a year count as equal.",
-                  "시뮬레이션 오차에 대해 {}. 연간 {} 이내의 비용 차이는 같다고 봄.",
                   with_non_breaking_spaces(i18n.exact_percent(purchase.plan_settings.confidence)),
                   p.rounded_money_text(purchase.cost_tolerance_per_year))
-           : i18n("Not reached: too few runs to distinguish the designs.",
-                  "도달하지 못함: 안들을 가리기 전에 실행이 끝남.")}};
+           : i18n("Not reached: too few runs to distinguish the designs.")}};
   std::size_t trials = 0;
   for (const InputAssumption& a : purchase.assumptions) trials += a.sensitivity_trials.size();
   if (trials > 0) {
-    rows.emplace_back(i18n("Sensitivity", "민감도 분석"),
-                      i18n("Searches repeated with one input changed: {}.",
-                           "값을 하나씩 바꾸어 {}회 다시 탐색.", trials));
+    rows.emplace_back(i18n("Sensitivity"),
+                      i18n("Searches repeated with one input changed: {}.", trials));
   }
   return rows;
 }
@@ -376,18 +350,16 @@ std::string methodology_html(const PurchaseReportFormatter& p, MethodRows rows,
                              const std::string& command) {
   const Localiser& i18n = p.i18n;
   if (p.best_design() != nullptr) {
-    rows.emplace_back(i18n("Design hash", "설계 해시"),
+    rows.emplace_back(i18n("Design hash"),
                       html_tag("code", p.best_design()->compiled->topology->input_hash));
   }
-  rows.emplace_back(i18n("Program", "프로그램"),
-                    html_tag("code", "nines " + escape_html(version())));
-  if (!command.empty())
-    rows.emplace_back(i18n("Command", "명령"), html_tag("code", escape_html(command)));
+  rows.emplace_back(i18n("Program"), html_tag("code", "nines " + escape_html(version())));
+  if (!command.empty()) rows.emplace_back(i18n("Command"), html_tag("code", escape_html(command)));
   const std::string table = table_html(
       {}, join(rows, "", [](const auto& row) {
         return html_tag("tr", html_tag("td", row.first, "tight") + html_tag("td", row.second));
       }));
-  return html_tag("div", html_tag("h2", i18n("How it was computed", "계산 방법")) + table, "whole");
+  return html_tag("div", html_tag("h2", i18n("How it was computed")) + table, "whole");
 }
 
 }  // namespace nines::report::purchase

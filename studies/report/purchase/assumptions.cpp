@@ -22,22 +22,18 @@ std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssu
   const std::string heading =
       html_tag("b", p.as_sentence_start(p.assumption_name(assumption)) + ": " + assumed + ".");
   if (p.is_single_design()) {
-    return heading + i18n(" At {}, the objective is {}.", " 값이 {}이면 목표 {}입니다.", value,
-                          p.sensitivity_outcome_text(trial));
+    return heading + i18n(" At {}, the objective is {}.", value, p.sensitivity_outcome_text(trial));
   }
   if (assumption.varies_by_design) {
     return html_tag("b", p.as_sentence_start(p.assumption_name(assumption)) + ".") +
            i18n(" At {} times its value in every design (here {} instead of {}), the choice is {}.",
-                " 모든 안에서 값이 {0}배이면(여기서는 {2} 대신 {1}) 선택이 바뀝니다: {3}.",
                 format_number(trial.input_multiplier), value, assumed,
                 p.sensitivity_outcome_text(trial));
   }
   if (!trial.chosen_index) {
-    return heading +
-           i18n(" At {}, no design qualifies.", " 값이 {}이면 충분한 안이 없습니다.", value);
+    return heading + i18n(" At {}, no design qualifies.", value);
   }
-  return heading + i18n(" At {}, the choice is {}.", " 값이 {}이면 선택이 바뀝니다: {}.", value,
-                        p.sensitivity_outcome_text(trial));
+  return heading + i18n(" At {}, the choice is {}.", value, p.sensitivity_outcome_text(trial));
 }
 
 /// Returns the inputs that change the choice, by how little they need to change.
@@ -78,18 +74,17 @@ std::string input_citation_counts_text(const PurchaseReportFormatter& p) {
                                        : unsourced);
   }
   std::vector<std::string> parts;
-  if (published > 0) parts.push_back(i18n("{} with a source", "출처 있음 {}개", published));
-  if (own_records > 0) parts.push_back(i18n("{} from your records", "자체 기록 {}개", own_records));
-  if (guessed > 0) parts.push_back(i18n("{} guessed", "어림값 {}개", guessed));
-  if (unsourced > 0) parts.push_back(i18n("{} without a source", "출처 없음 {}개", unsourced));
+  if (published > 0) parts.push_back(i18n("{} with a source", published));
+  if (own_records > 0) parts.push_back(i18n("{} from your records", own_records));
+  if (guessed > 0) parts.push_back(i18n("{} guessed", guessed));
+  if (unsourced > 0) parts.push_back(i18n("{} without a source", unsourced));
   if (parts.empty()) return {};
   const std::size_t total = published + own_records + guessed + unsourced;
   if (unsourced == total) {
-    return i18n("No failure or repair input has a source.",
-                "고장과 수리 수치에 출처가 하나도 없습니다.");
+    return i18n("No failure or repair input has a source.");
   }
-  return i18n("{} for failures and repairs: {}.", "고장과 수리 수치 {2}개: {1}.",
-              format_count(total, "input"), join(parts, ", "), total);
+  return i18n("{} for failures and repairs: {}.", format_count(total, "input"), join(parts, ", "),
+              total);
 }
 
 /// Describes inputs that do not change the choice; names those that do, less `already_listed`.
@@ -118,29 +113,26 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
     std::vector<std::string> names;
     for (std::size_t i = already_listed; i < decisive; ++i)
       names.push_back(p.assumption_name(*tipping_points[i].first));
-    sentences.push_back(i18n("The result also changes with the {}.",
-                             "그 밖에 결론을 바꾸는 입력값: {}.", i18n.join_names(names, 1)));
+    sentences.push_back(i18n("The result also changes with the {}.", i18n.join_names(names, 1)));
   }
   if (tried > decisive) {
-    const std::string subject = i18n("{}{}failure or repair input", "{}{}고장·수리 수치를",
-                                     decisive > 0 ? i18n("other ", "그 밖의 ") : "",
-                                     tried < uncertain ? i18n("tested ", "시험한 ") : "");
-    sentences.push_back(i18n(
-        "With any {} halved or doubled{}{}, the {} is the same{}.",
-        "{0} 절반이나 두 배로{1} 바꾸어도{2} {3} {4}.", subject,
-        has_range ? i18n(" or at its range limits", "(범위가 있으면 그 끝으로)") : "",
-        has_load ? i18n(", or 25\u00a0% more load", ", 부하가 25% 늘어도") : "",
-        p.is_single_design() ? i18n("verdict", "판정은") : i18n("choice", "선택은"),
-        undecided.empty() ? i18n("", "같습니다") : i18n(" or undecided", "같거나 미정입니다")));
+    const std::string subject =
+        i18n("{}{}failure or repair input", decisive > 0 ? i18n("other ") : "",
+             tried < uncertain ? i18n("tested ") : "");
+    sentences.push_back(
+        i18n("With any {} halved or doubled{}{}, the {} {}.", subject,
+             has_range ? i18n(" or at its range limits") : "",
+             has_load ? i18n(", or 25\u00a0% more load") : "",
+             p.is_single_design() ? i18n("verdict") : i18n("choice"),
+             undecided.empty() ? i18n("is the same") : i18n("is the same or undecided")));
   }
   if (!undecided.empty()) {
-    sentences.push_back(i18n("Undecided: {}.", "미정: {}.", i18n.join_names(undecided, 2)));
+    sentences.push_back(i18n("Undecided: {}.", i18n.join_names(undecided, 2)));
   }
   if (tried == 0 && uncertain > 0) {
-    sentences.push_back(i18n("No other values were tested.", "다른 값은 시험하지 않았습니다."));
+    sentences.push_back(i18n("No other values were tested."));
   } else if (tried < uncertain) {
-    sentences.push_back(i18n("Uncertain inputs tested: {} of {}.",
-                             "불확실한 수치 {1}개 중 {0}개를 시험했습니다.", tried, uncertain));
+    sentences.push_back(i18n("Uncertain inputs tested: {} of {}.", tried, uncertain));
   }
   return join(sentences, " ");
 }
@@ -148,12 +140,11 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
 std::string service_hours_downtime_price_text(const PurchaseReportFormatter& p, double price) {
   if (p.counts_service_hours()) {
     return p.i18n("Downtime costs {} an hour in service hours, otherwise nothing.",
-                  "중단 1시간의 손실은 서비스 시간에만 {}입니다.", p.exact_money(price));
+                  p.exact_money(price));
   }
   return p.i18n(
       "Downtime costs {} an hour in service hours ({}), otherwise nothing. Downtime in those "
       "hours: {} a year.",
-      "중단 1시간의 손실은 서비스 시간({1})에만 {0}입니다. 서비스 시간 중 중단은 연간 {2}입니다.",
       p.exact_money(price), p.service_hours_text(),
       p.rounded_duration_text(priced_downtime_s(p.best_service_estimates())));
 }
@@ -164,18 +155,16 @@ std::string downtime_price_text(const PurchaseReportFormatter& p) {
   if (!(price > 0)) return {};
   std::string text = p.purchase.prices_service_hours_only
                          ? service_hours_downtime_price_text(p, price)
-                         : i18n("Downtime costs {} an hour, day or night.",
-                                "중단 1시간의 손실은 낮과 밤 모두 {}입니다.", p.exact_money(price));
+                         : i18n("Downtime costs {} an hour, day or night.", p.exact_money(price));
   if (!p.purchase.prices_service_hours_only && p.has_service_hours_objective()) {
-    text += i18n(" It costs the same outside service hours.",
-                 " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
+    text += i18n(" It costs the same outside service hours.");
   }
   if (!p.has_conclusive_choice()) return text;
   for (const CandidateDesign* const rival :
        {p.design_at(p.purchase.cheapest_if_downtime_price_falls),
         p.design_at(p.purchase.cheapest_if_downtime_price_rises)}) {
     if (rival == nullptr || !rival->break_even_downtime_price) continue;
-    text += break_even_sentence(p, *rival, i18n("an hour", "중단 1시간"),
+    text += break_even_sentence(p, *rival, i18n.in_context("of downtime")("an hour"),
                                 *rival->break_even_downtime_price,
                                 rival->priced_downtime_vs_best_s.value < 0);
   }
@@ -208,7 +197,6 @@ std::string tolerable_price_rise_text(const PurchaseReportFormatter& p) {
     return {};
   }
   return p.i18n("Even if its prices rise by {}, the chosen design costs less than {}.",
-                "이 안의 가격이 {}까지 올라도 다음으로 싼 안({})보다 쌉니다.",
                 with_non_breaking_spaces(p.i18n.rounded_percent(std::floor(100 * headroom) / 100)),
                 p.name_relative_to_best(*runner_up));
 }
@@ -220,7 +208,6 @@ std::string time_horizon_caveat_text(const PurchaseReportFormatter& p) {
       purchase.horizon_s < purchase.asset_lifetime_s && !purchase.currency.empty()) {
     return html_tag("span",
                     p.i18n("Only the first {} of {} were simulated; later years may be worse.",
-                           "{1} 가운데 처음 {0}만 시뮬레이션했습니다. 그 뒤는 더 나쁠 수 있습니다.",
                            p.exact_duration(purchase.horizon_s), p.lifetime_text()),
                     "miss");
   }
@@ -235,14 +222,11 @@ std::string time_horizon_caveat_text(const PurchaseReportFormatter& p) {
     return p.i18n(
         "Load grows, and capacity for {} is bought up front. For the first year alone, {} would "
         "do; buying in stages was not compared.",
-        "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 충분한 안: {}. "
-        "나누어 사는 안은 비교하지 않았습니다.",
         p.lifetime_text(),
         p.design_name(CandidateDesign{.assessment = {},
                                       .factor_settings = purchase.best_design_for_first_year}));
   }
-  return p.i18n("This design is paid for up front, although the load only grows later.",
-                "부하는 나중에 늘지만, 이 안은 모든 부분을 첫날에 삽니다.");
+  return p.i18n("This design is paid for up front, although the load only grows later.");
 }
 
 }  // namespace
@@ -259,9 +243,8 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
     never_fail.push_back(p.component_name(name));
   if (!never_fail.empty()) {
     const std::string names = i18n.join_names(never_fail);
-    omissions.emplace_back(
-        i18n("failures of {}", "{} 고장", names),
-        i18n("Assumed never to fail: {}.", "다음은 고장 나지 않는다고 봅니다: {}.", names));
+    omissions.emplace_back(i18n("failures of {}", names),
+                           i18n("Assumed never to fail: {}.", names));
   }
   std::vector<std::string> no_random_failures;
   for (const TopologyComponent& component : topology.components) {
@@ -276,27 +259,22 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
   }
   if (!no_random_failures.empty()) {
     const std::string names = i18n.join_names(no_random_failures);
-    omissions.emplace_back(i18n("failures of {} while running", "{} 가동 중 고장", names),
-                           i18n("Assumed to have no random failures: {}.",
-                                "다음의 가동 중 고장은 넣지 않았습니다: {}.", names));
+    omissions.emplace_back(i18n("failures of {} while running", names),
+                           i18n("Assumed to have no random failures: {}.", names));
   }
   if (blind_spots.has_no_common_cause || !blind_spots.groups_without_common_cause.empty()) {
     omissions.emplace_back(
-        i18n("common-cause failures", "여러 장비를 함께 멈추는 원인"),
+        i18n.in_context("purchase")("common-cause failures"),
         i18n("Redundant components are assumed to fail independently. Weather, power, a network or "
-             "a deployment can stop several at once.",
-             "서로 대신하는 부분은 따로 고장 난다고 봅니다. 날씨, 전기, 네트워크, 배포는 여러 "
-             "부분을 한꺼번에 멈출 수 있습니다."));
+             "a deployment can stop several at once."));
   }
   if (!events.has_maintenance && !events.has_bad_releases) {
-    omissions.emplace_back(
-        i18n("maintenance", "정비"),
-        i18n("No component is ever taken out of service.", "정비로 인한 중단은 넣지 않았습니다."));
+    omissions.emplace_back(i18n.in_context("purchase")("maintenance"),
+                           i18n("No component is ever taken out of service."));
   }
   if (!events.has_human_error) {
-    omissions.emplace_back(
-        i18n("human error", "사람의 실수"),
-        i18n("Operators are assumed to make no mistakes.", "사람의 실수는 넣지 않았습니다."));
+    omissions.emplace_back(i18n.in_context("purchase")("human error"),
+                           i18n("Operators are assumed to make no mistakes."));
   }
   return omissions;
 }
@@ -311,7 +289,7 @@ std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p) 
 }
 
 ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detail) {
-  ReportSection section{p.i18n("Key assumptions", "주요 가정"),
+  ReportSection section{p.i18n("Key assumptions"),
                         tipping_point_texts(p, detail == Detail::full ? 2 : 1)};
   std::vector<std::string> input_notes{
       detail == Detail::minimal ? "" : input_citation_counts_text(p),
@@ -323,7 +301,7 @@ ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detai
                      time_horizon_caveat_text(p)});
   if (const auto omissions = list_unmodelled_risks(p); !omissions.empty()) {
     section.paragraphs.push_back(
-        p.i18n("Not modelled: {}.", "반영하지 않은 항목: {}.",
+        p.i18n("Not modelled: {}.",
                join(omissions, ", ", [](const auto& omission) { return omission.first; })));
   }
   std::erase(section.paragraphs, "");

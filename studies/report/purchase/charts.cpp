@@ -32,8 +32,8 @@ std::string design_label_html(const PurchaseReportFormatter& p, const CandidateD
                               double max_width) {
   const std::string name = p.short_design_name(design);
   if (chart_text_width(escape_html(name)) > max_width && p.has_conclusive_choice()) {
-    if (&design == p.best_design()) return p.i18n("chosen", "선택한 안");
-    if (&design == p.design_at(p.purchase.runner_up_index)) return p.i18n("runner-up", "차선책");
+    if (&design == p.best_design()) return p.i18n("chosen");
+    if (&design == p.design_at(p.purchase.runner_up_index)) return p.i18n("runner-up");
   }
   return chart_text_within(name, max_width);
 }
@@ -62,16 +62,14 @@ Chart spending_and_downtime_axes(const PurchaseReportFormatter& p,
   if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
     if (*budget_s > 0) max_downtime_s = 2 * *budget_s;
     chart.reference_lines.push_back(
-        {p.i18n("allowed: {}", "허용: {}", p.exact_duration(*budget_s)), *budget_s});
+        {p.i18n("allowed: {}", p.exact_duration(*budget_s)), *budget_s});
   }
   const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
   const double margin = 0.5 * (1.2 * spread - (highest - lowest));
-  chart.x = {
-      .title = p.i18n("{} spent over {}", "{1} 동안의 지출({0})", p.purchase.currency,
-                      p.lifetime_text()) +
-               (has_residual_value ? p.i18n(", less residual value", ", 잔존 가치 차감") : ""),
-      .min = std::max(0.0, lowest - margin),
-      .max = highest + margin};
+  chart.x = {.title = p.i18n("{} spent over {}", p.purchase.currency, p.lifetime_text()) +
+                      (has_residual_value ? p.i18n(", less residual value") : ""),
+             .min = std::max(0.0, lowest - margin),
+             .max = highest + margin};
   chart.y = {.title = p.downtime_label(),
              .unit = DisplayUnit::duration,
              .min = 0.0,
@@ -99,7 +97,7 @@ std::string design_label_svg(const PurchaseReportFormatter& p, const CandidateDe
   const bool is_best = &design == p.best_design();
   const bool is_runner_up = &design == p.design_at(p.purchase.runner_up_index);
   std::string text = design_label_html(p, design, 170);
-  const std::string role = p.i18n("runner-up", "차선책");
+  const std::string role = p.i18n("runner-up");
   if (is_runner_up && p.has_conclusive_choice() && text != role) text = role + ": " + text;
   if (design.downtime_per_year_s.value > max_downtime_s)
     text += ": " + p.rounded_duration_text(design.downtime_per_year_s.value);
@@ -164,12 +162,12 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
                           probabilities.over_budget};
   const std::array<int, 3> dots = split_100_dots_by_share(shares);
   const std::array legend{
-      i18n("up to {} down", "중단 {} 이하",
+      i18n("up to {} down",
            p.exact_duration(std::min(kNegligibleYearlyDowntime_s,
                                      budget_s.value_or(kNegligibleYearlyDowntime_s)))),
-      budget_s ? i18n("up to {}", "중단 {} 이하", p.exact_duration(*budget_s))
-               : i18n("longer", "그 이상"),
-      i18n("over the limit", "허용치 초과")};
+      budget_s ? i18n.in_context("of downtime")("up to {}", p.exact_duration(*budget_s))
+               : i18n("longer"),
+      i18n("over the limit")};
   std::string out;
   const double count_end_x = x + (p.language == Language::korean ? 37 : 28);
   int drawn = 0;
@@ -185,13 +183,13 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
       continue;
     const std::string upper_limit =
         fmt::format("&lt;{}", std::max(1.0, std::ceil(100 * shares.at(outcome).high)));
-    out +=
-        svg_circle({x + 3, y - 3.5}, 2.8, svg_fill_attribute(kYearOutcomeColours.at(outcome))) +
-        chart_label_svg({count_end_x, y},
-                        i18n("{}", "{}년",
-                             dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit),
-                        "end", "bold") +
-        chart_label_svg({count_end_x + 4, y}, legend.at(outcome));
+    out += svg_circle({x + 3, y - 3.5}, 2.8, svg_fill_attribute(kYearOutcomeColours.at(outcome))) +
+           chart_label_svg(
+               {count_end_x, y},
+               i18n.in_context("years")(
+                   "{}", dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit),
+               "end", "bold") +
+           chart_label_svg({count_end_x + 4, y}, legend.at(outcome));
     y += 12;
   }
   return out;
@@ -241,11 +239,10 @@ PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
                                 p.best_design()->costs.spending_excluding_losses()));
   });
   const std::size_t design_count = p.purchase.designs.size();
-  return chart_block(p.i18n("Cost and downtime", "비용과 중단 시간"),
-                     designs.size() < design_count ? p.i18n("{} of {} designs", "{1}개 안 중 {0}개",
-                                                            designs.size(), design_count)
-                                                   : "",
-                     172, spending_vs_downtime_svg(p, designs));
+  return chart_block(
+      p.i18n("Cost and downtime"),
+      designs.size() < design_count ? p.i18n("{} of {} designs", designs.size(), design_count) : "",
+      172, spending_vs_downtime_svg(p, designs));
 }
 
 PageBlock yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
@@ -259,17 +256,14 @@ PageBlock yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
     x += kPanelOffsetX;
   }
   if (shapes.empty()) return {};
-  const std::string title =
-      p.purchase.varies_by_year
-          ? p.i18n("100 possible outcomes of year {}", "{}년 차를 100번 겪는다면",
-                   p.spell_number(index_of_year_with_most_downtime(p) + 1))
-          : p.i18n("Downtime in 100 typical years", "중단 시간별 햇수(100년 기준)");
-  return chart_block(
-      title,
-      p.counts_service_hours()
-          ? p.i18n("One dot is one year's service hours", "점 하나 = 1년(서비스 시간 기준)")
-          : p.i18n("One dot is one possible year", "점 하나 = 1년"),
-      88, shapes);
+  const std::string title = p.purchase.varies_by_year
+                                ? p.i18n("100 possible outcomes of year {}",
+                                         p.spell_number(index_of_year_with_most_downtime(p) + 1))
+                                : p.i18n("Downtime in 100 typical years");
+  return chart_block(title,
+                     p.counts_service_hours() ? p.i18n("One dot is one year's service hours")
+                                              : p.i18n("One dot is one possible year"),
+                     88, shapes);
 }
 
 PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
@@ -325,15 +319,12 @@ PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
   const bool has_residual_value = std::ranges::any_of(
       designs, [](const CandidateDesign* d) { return d->costs.residual_value >= 0.5; });
   const std::string residual_note =
-      has_residual_value ? p.i18n(". Residual values are not deducted", ". 잔존 가치는 빼지 않음")
-                         : "";
-  return chart_block(
-      p.i18n("Cost by year, {}", "연도별 비용({})", escape_html(p.purchase.currency)),
-      (p.has_priced_losses()
-           ? p.i18n("Solid: spending. Hatched: expected losses", "단색: 지출, 빗금: 예상 손실")
-           : p.i18n("Purchase, running and repair costs", "구매비, 운영비, 수리비")) +
-          residual_note,
-      122, shapes);
+      has_residual_value ? p.i18n(". Residual values are not deducted") : "";
+  return chart_block(p.i18n("Cost by year, {}", escape_html(p.purchase.currency)),
+                     (p.has_priced_losses() ? p.i18n("Solid: spending. Hatched: expected losses")
+                                            : p.i18n("Purchase, running and repair costs")) +
+                         residual_note,
+                     122, shapes);
 }
 
 PageBlock downtime_by_cause_chart(const PurchaseReportFormatter& p) {
@@ -343,12 +334,11 @@ PageBlock downtime_by_cause_chart(const PurchaseReportFormatter& p) {
   double rest = 1.0;
   for (const LabelledDowntimeCause& cause : causes) rest -= cause.share.value;
   if (!causes.empty() && rest >= 0.05)
-    causes.push_back({p.i18n("all other causes", "그 밖의 원인"), {rest, rest, rest}});
+    causes.push_back({p.i18n("all other causes"), {rest, rest, rest}});
   std::vector<std::string> notes;
   if (!p.is_single_design()) notes.push_back(p.as_sentence_start(p.design_name(*p.best_design())));
-  if (p.counts_service_hours()) notes.push_back(p.i18n("Counting all hours", "모든 시간 기준"));
-  return share_bars_chart(p.i18n, p.i18n("Downtime by cause", "원인별 중단 시간"),
-                          join(notes, ". "), causes);
+  if (p.counts_service_hours()) notes.push_back(p.i18n("Counting all hours"));
+  return share_bars_chart(p.i18n, p.i18n("Downtime by cause"), join(notes, ". "), causes);
 }
 
 }  // namespace nines::report::purchase

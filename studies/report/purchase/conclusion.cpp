@@ -20,20 +20,18 @@ std::string violation_frequency_text(const PurchaseReportFormatter& p, const Obj
       map_decreasing(o.share_met().value_or(Estimate{}), [](double met) { return 1.0 - met; }),
       "%");
   if (o.share_of_windows_met) {
-    return p.i18n("violated in {} of 100 {}", "{1}마다 위반할 확률 {0}", violations,
-                  slo_windows_text(p.i18n, o.window_s));
+    return p.i18n("violated in {} of 100 {}", violations, slo_windows_text(p.i18n, o.window_s));
   }
   return o.share_of_lifetimes_met
-             ? p.i18n("violated in {} of 100 periods of {}", "{1} 동안 위반할 확률 {0}", violations,
-                      p.lifetime_text())
-             : p.i18n("violated in {} of 100 cases", "위반할 확률 {}", violations);
+             ? p.i18n("violated in {} of 100 periods of {}", violations, p.lifetime_text())
+             : p.i18n("violated in {} of 100 cases", violations);
 }
 
 /// Names an objective with its limit and, unless a mean decides, how often it is violated.
 std::string objective_with_limit_text(const PurchaseReportFormatter& p, const ObjectiveResult& o) {
   const std::string odds = !o.mean && o.share_met() ? "; " + violation_frequency_text(p, o) : "";
   return p.i18n(
-      "{} ({}{})", "{} {}{}", p.measure_label(o.measure), p.limit_text(o),
+      "{} ({}{})", p.measure_label(o.measure), p.limit_text(o),
       p.language == Language::korean && !odds.empty() ? "(" + odds.substr(2) + ")" : odds);
 }
 
@@ -47,7 +45,6 @@ bool is_missed(const CandidateDesign& design, const ObjectiveResult& o) {
 /// Says which hours count, and how long the service is down if all hours count.
 std::string service_hours_sentence(const PurchaseReportFormatter& p) {
   return p.i18n("Downtime here counts service hours only ({}); around the clock it is {} a year.",
-                "중단 시간은 서비스 시간({}) 기준이며, 24시간 기준으로는 연간 {}입니다.",
                 p.service_hours_text(),
                 p.rounded_duration_text(p.best_service_estimates().downtime_per_year_s));
 }
@@ -71,16 +68,16 @@ std::string outage_key_figures_html(const PurchaseReportFormatter& p,
                                     const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   const ServiceEstimates& s = p.best_service_estimates();
-  const std::string hours = p.counts_service_hours() ? i18n("at all hours", "모든 시간 기준") : "";
-  std::string html = key_figure_html(i18n("Outages a year", "연간 중단 횟수"),
-                                     p.count_text(s.outages_per_year, "회"), hours);
+  const std::string hours = p.counts_service_hours() ? i18n("at all hours") : "";
+  std::string html =
+      key_figure_html(i18n("Outages a year"), p.count_text(s.outages_per_year, "outages"), hours);
   if (s.outages_per_year.value > 0) {
     html += key_figure_html(
-        i18n("Mean outage length", "평균 중단 지속 시간"),
+        i18n("Mean outage length"),
         p.rounded_duration_text(s.downtime_per_year_s.value / s.outages_per_year.value), hours);
   }
   if (const std::optional<Estimate> lost = losses_per_year(design, DataLossKind::lost_write))
-    html += key_figure_html(i18n("Lost writes a year", "연간 쓰기 유실"), p.count_text(*lost), "");
+    html += key_figure_html(i18n("Lost writes a year"), p.count_text(*lost), "");
   return html;
 }
 
@@ -88,40 +85,38 @@ std::string key_figures_row_html(const PurchaseReportFormatter& p, const Candida
   const Localiser& i18n = p.i18n;
   const LifetimeCosts& c = design.costs;
   const std::string downtime = key_figure_html(
-      p.counts_service_hours() ? i18n("Down a year, service hours", "서비스 시간 중 연간 중단")
-                               : p.downtime_label(),
+      p.counts_service_hours() ? i18n("Down a year, service hours") : p.downtime_label(),
       p.rounded_duration_text(design.downtime_per_year_s),
       p.purchase.yearly_downtime_budget_s
-          ? i18n("allowed: {}", "허용: {}", p.exact_duration(*p.purchase.yearly_downtime_budget_s))
+          ? i18n("allowed: {}", p.exact_duration(*p.purchase.yearly_downtime_budget_s))
       : p.has_service_hours_objective() || p.purchase.prices_service_hours_only
-          ? i18n("includes off-hours", "서비스 시간 밖 포함")
-          : i18n("no limit set", "이 수치는 허용치 없음"));
+          ? i18n("includes off-hours")
+          : i18n("no limit set"));
   if (p.purchase.currency.empty())
     return html_tag("div", downtime + outage_key_figures_html(p, design), "four");
   const double deferred = c.purchases() - c.upfront;
-  const std::string payment_note =
-      deferred >= 0.5 ? i18n("and {} later", "이후 {} 추가", p.rounded_money_text(deferred))
-      : c.upfront > 0 ? i18n("one-time cost", "일회성 비용")
-                      : i18n("nothing to buy", "구매할 것 없음");
-  const std::string purpose = c.repairs.value > 0 ? i18n("running and repairs", "운영비와 수리비")
-                                                  : i18n("running costs", "운영비");
+  const std::string payment_note = deferred >= 0.5
+                                       ? i18n("and {} later", p.rounded_money_text(deferred))
+                                   : c.upfront > 0 ? i18n("one-time cost")
+                                                   : i18n("nothing to buy");
+  const std::string purpose =
+      c.repairs.value > 0 ? i18n("running and repairs") : i18n("running costs");
   const Estimate& lost_data = has_unseen_priced_write_losses(c) ? c.data_losses : c.data_loss_cost;
   const Estimate losses{c.outage_and_data_loss_cost(),
                         c.downtime.low + c.failed_requests.low + lost_data.low,
                         c.downtime.high + c.failed_requests.high + lost_data.high};
   return html_tag(
       "div",
-      key_figure_html(i18n("Upfront cost", "초기 비용"), p.exact_money(c.upfront), payment_note) +
-          key_figure_html(i18n("Yearly cost", "연간 비용"), yearly_cost_text(p, design),
+      key_figure_html(i18n("Upfront cost"), p.exact_money(c.upfront), payment_note) +
+          key_figure_html(i18n("Yearly cost"), yearly_cost_text(p, design),
                           p.purchase.varies_by_year && !has_fixed_yearly_cost(design)
-                              ? i18n("{}, on average", "{}(평균)", purpose)
+                              ? i18n("{}, on average", purpose)
                               : purpose) +
-          key_figure_html(capitalise(i18n("total over {}", "{} 합계", p.lifetime_text())),
-                          total_cost_text(p, c),
-                          p.has_priced_losses()
-                              ? i18n("including {} from {}", "{1}에 따른 손실 {0} 포함",
-                                     p.rounded_money_text(losses), p.priced_loss_kinds_text())
-                              : i18n("excludes downtime costs", "중단 손실은 넣지 않음")) +
+          key_figure_html(
+              capitalise(i18n("total over {}", p.lifetime_text())), total_cost_text(p, c),
+              p.has_priced_losses() ? i18n("including {} from {}", p.rounded_money_text(losses),
+                                           p.priced_loss_kinds_text())
+                                    : i18n("excludes downtime costs")) +
           downtime,
       "four");
 }
@@ -134,20 +129,19 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
   if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
     const std::string allowed = p.exact_duration(*budget_s);
     if (design.downtime_per_year_s.high > *budget_s) {
-      sentences.push_back(i18n("Its downtime is close to the limit of {} in an average year.",
-                               "중단 시간은 허용치인 연평균 {}에 가깝습니다.", allowed));
+      sentences.push_back(
+          i18n("Its downtime is close to the limit of {} in an average year.", allowed));
     } else if (p.counts_service_hours()) {
       sentences.push_back(i18n(
           "It meets the {} objective: an average year is down {} in service hours, {} allowed.",
-          "목표 {} 충족: 서비스 시간 중 연간 중단 {}, 허용치 {}.", p.availability_target_text(),
-          p.rounded_duration_text(design.downtime_per_year_s), allowed));
+          p.availability_target_text(), p.rounded_duration_text(design.downtime_per_year_s),
+          allowed));
     } else if (p.availability_target_text().empty()) {
-      sentences.push_back(i18n("It meets the downtime limit of {} in an average year.",
-                               "연평균 중단 {} 이하라는 목표를 충족합니다.", allowed));
+      sentences.push_back(i18n("It meets the downtime limit of {} in an average year.", allowed));
     } else {
-      sentences.push_back(i18n(
-          "It meets the {} objective (at most {} of downtime in an average year).",
-          "목표 {}(연평균 중단 {} 이하)를 충족합니다.", p.availability_target_text(), allowed));
+      sentences.push_back(
+          i18n("It meets the {} objective (at most {} of downtime in an average year).",
+               p.availability_target_text(), allowed));
     }
   }
   std::vector<std::string> other_objectives;
@@ -156,14 +150,11 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
       other_objectives.push_back(objective_with_limit_text(p, o));
   }
   if (!other_objectives.empty()) {
-    sentences.push_back(
-        i18n(sentences.empty() ? "It meets the objective for {}."
-                               : "It also meets the objective for {}.",
-             sentences.empty() ? "다음 목표를 충족합니다: {}." : "다음 목표도 충족합니다: {}.",
-             i18n.join_names(other_objectives)));
+    sentences.push_back(i18n(sentences.empty() ? "It meets the objective for {}."
+                                               : "It also meets the objective for {}.",
+                             i18n.join_names(other_objectives)));
   }
-  if (sentences.empty())
-    sentences.push_back(i18n("No objective was set.", "목표는 정하지 않았습니다."));
+  if (sentences.empty()) sentences.push_back(i18n("No objective was set."));
   return sentences;
 }
 
@@ -183,20 +174,18 @@ void add_over_budget_year_sentence(const PurchaseReportFormatter& p, const Candi
       }));
   if (bad_years == 1) {
     sentences.push_back(p.i18n("Only year {} misses it (down {}).",
-                               "다만 {}년 차(중단 {})에는 허용치를 넘습니다.",
                                p.spell_number(index_of_year_with_most_downtime(p) + 1),
                                p.rounded_duration_text(worst.downtime_s)));
   } else if (bad_years > 1) {
     sentences.push_back(p.i18n("It is missed in year {} (down {}) and {} more.",
-                               "다만 {}년 차(중단 {})와 다른 {}개 연도는 목표를 넘습니다.",
                                p.spell_number(index_of_year_with_most_downtime(p) + 1),
                                p.rounded_duration_text(worst.downtime_s),
                                p.spell_number(bad_years - 1)));
   } else if (worst.downtime_probabilities && worst.downtime_probabilities->over_budget.low > 0.1 &&
              !years_differ) {
-    sentences.push_back(
-        p.i18n("{} of 100 years exceed that limit.", "허용치를 넘는 해는 100년 중 {}입니다.",
-               capitalise(p.cases_in_100_text(worst.downtime_probabilities->over_budget, "년"))));
+    sentences.push_back(p.i18n(
+        "{} of 100 years exceed that limit.",
+        capitalise(p.cases_in_100_text(worst.downtime_probabilities->over_budget, "years"))));
   }
 }
 
@@ -207,11 +196,9 @@ std::string choice_reason_text(const PurchaseReportFormatter& p, const Candidate
   const double tolerance = p.purchase.cost_tolerance_per_year * p.lifetime_years();
   if (runner_up != nullptr && runner_up->cost_vs_best.value < tolerance) {
     if (!(runner_up->downtime_vs_best_s.low > 0) && !(runner_up->downtime_vs_best_s.high < 0)) {
-      return i18n("It costs about as much as {}.", "비용은 다음 안과 거의 같습니다: {}.",
-                  p.name_relative_to_best(*runner_up));
+      return i18n("It costs about as much as {}.", p.name_relative_to_best(*runner_up));
     }
     return i18n("It costs about as much as {}, and is down {} a year instead of {}.",
-                "비용은 다른 안({0})과 거의 같고, 연간 중단은 {2} 대신 {1}입니다.",
                 p.name_relative_to_best(*runner_up),
                 p.rounded_duration_text(chosen.downtime_per_year_s),
                 p.rounded_duration_text(runner_up->downtime_per_year_s));
@@ -221,18 +208,14 @@ std::string choice_reason_text(const PurchaseReportFormatter& p, const Candidate
   };
   const std::string count =
       format_integer(static_cast<std::uint64_t>(std::ranges::count_if(designs, is_judged)));
-  if (count == "1")
-    return i18n("The only design that could be evaluated.", "평가할 수 있었던 유일한 안입니다.");
+  if (count == "1") return i18n("The only design that could be evaluated.");
   const bool cheapest_of_all = std::ranges::none_of(designs, [&](const CandidateDesign& d) {
     return is_judged(d) && (!d.has_estimates() || d.cost_vs_best.value < 0);
   });
-  const std::string losses_note =
-      p.has_priced_losses() ? i18n(", losses included", "손실까지 합친 ") : "";
-  return cheapest_of_all ? i18n("The cheapest of the {} designs compared{}.",
-                                "비교한 {}개 안 가운데 {}비용이 가장 적습니다.", count, losses_note)
-                         : i18n("The cheapest of {} designs that meets the objectives{}.",
-                                "비교한 {}개 안 가운데 목표를 지키면서 {}비용이 가장 적습니다.",
-                                count, losses_note);
+  const std::string losses_note = p.has_priced_losses() ? i18n(", losses included") : "";
+  return cheapest_of_all
+             ? i18n("The cheapest of the {} designs compared{}.", count, losses_note)
+             : i18n("The cheapest of {} designs that meets the objectives{}.", count, losses_note);
 }
 
 /// Adds a sentence for each group that scales: its size limits, or when members must be ordered.
@@ -245,21 +228,19 @@ void add_scaling_sentences(const PurchaseReportFormatter& p, const CandidateDesi
     const std::vector<MinGroupSizeStage> stages = stage_sizes(scaling, group.members.size());
     if (!scaling.is_scheduled()) {
       sentences.push_back(p.i18n("Group {} scales from {} to {} members with the load.",
-                                 "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.",
                                  p.component_name(group.name), min_members,
                                  max_group_size(scaling, group.members.size())));
     }
     // List purchase orders only if fixed stages set the group size, not load or a weekly schedule.
     if (stages.empty() || !scaling.is_scheduled() || !scaling.schedule.empty()) continue;
-    std::string orders = p.i18n("{} now", "지금 {}대", min_members);
+    std::string orders = p.i18n("{} now", min_members);
     for (const MinGroupSizeStage& stage : stages) {
       if (stage.min_members <= min_members || stage.start_s >= p.purchase.horizon_s) continue;
-      orders += p.i18n(", {} more after {}", ", {1} 뒤 {0}대 추가", stage.min_members - min_members,
+      orders += p.i18n(", {} more after {}", stage.min_members - min_members,
                        p.period_text(stage.start_s));
       min_members = stage.min_members;
     }
-    sentences.push_back(
-        p.i18n("Orders for {}: {}.", "{} 주문: {}.", p.component_name(group.name), orders));
+    sentences.push_back(p.i18n("Orders for {}: {}.", p.component_name(group.name), orders));
   }
 }
 
@@ -267,14 +248,12 @@ std::string recommendation_text(const PurchaseReportFormatter& p, const Candidat
   const std::vector<FactorSetting>& settings = chosen.factor_settings;
   const std::string name = p.design_name(chosen);
   const bool has_purchases = chosen.costs.upfront > 0;
-  if (p.are_all_factors_set_to_none(chosen) && !has_purchases)
-    return p.i18n("Buy nothing", "구매하지 않음");
+  if (p.are_all_factors_set_to_none(chosen) && !has_purchases) return p.i18n("Buy nothing");
   if (!settings.empty() && is_action(settings.front()))
-    return capitalise(p.i18n("{}", "권고: {}", name));
+    return capitalise(p.i18n.in_context("recommendation")("{}", name));
   const bool is_count = settings.size() == 1 && settings.front().kind == FactorSetting::Kind::count;
   const char* const colon = is_count ? "" : ":";
-  return has_purchases ? p.i18n("Buy{} {}", "구매 권고: {1}", colon, name)
-                       : p.i18n("Choose{} {}", "권고: {1}", colon, name);
+  return has_purchases ? p.i18n("Buy{} {}", colon, name) : p.i18n("Choose{} {}", colon, name);
 }
 
 PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
@@ -286,9 +265,8 @@ PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
   append(conclusion.sentences, met_objective_sentences(p, chosen));
   add_over_budget_year_sentence(p, chosen, conclusion.sentences);
   if (const std::optional<Estimate> lost = chosen.lost_writes_per_year(); lost && lost->value > 0) {
-    conclusion.sentences.push_back(p.i18n("It loses {} acknowledged writes a year.",
-                                          "승인된 쓰기 유실은 연평균 {}입니다.",
-                                          p.count_text(*lost)));
+    conclusion.sentences.push_back(
+        p.i18n("It loses {} acknowledged writes a year.", p.count_text(*lost)));
   }
   return conclusion;
 }
@@ -297,34 +275,31 @@ PurchaseConclusion conclude_none_feasible(const PurchaseReportFormatter& p,
                                           const CandidateDesign& nearest) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
-  PurchaseConclusion conclusion{i18n("None of the {} designs qualifies", "{}개 안 모두 목표 미달",
-                                     format_integer(purchase.designs.size())),
-                                {},
-                                key_figures_row_html(p, nearest)};
+  PurchaseConclusion conclusion{
+      i18n("None of the {} designs qualifies", format_integer(purchase.designs.size())),
+      {},
+      key_figures_row_html(p, nearest)};
   if (purchase.yearly_downtime_budget_s &&
       nearest.downtime_per_year_s.value > *purchase.yearly_downtime_budget_s) {
     conclusion.sentences.push_back(i18n("The closest, {}, is {}; the limit is {}.",
-                                        "가장 가까운 안({}): {}. 허용치는 {}입니다.",
                                         p.design_name(nearest), yearly_downtime_text(p, nearest),
                                         p.exact_duration(*purchase.yearly_downtime_budget_s)));
   } else {
     conclusion.sentences.push_back(i18n("The closest, {}, misses the objective for {}.",
-                                        "가장 가까운 안({})도 다음 목표에 못 미칩니다: {}.",
                                         p.design_name(nearest),
                                         i18n.join_names(describe_missed_objectives(p, nearest))));
   }
   if (nearest.assessment.overload_cause)
     conclusion.sentences.push_back(load_vs_capacity_text(p, nearest));
-  conclusion.sentences.push_back(
-      i18n("The results below are for that design.", "아래 수치는 이 안의 것입니다."));
+  conclusion.sentences.push_back(i18n("The results below are for that design."));
   return conclusion;
 }
 
 std::string total_cost_range_text(const PurchaseReportFormatter& p, const Estimate& total) {
   const std::string low = format_significant(total.low, 3);
-  if (lacks_upper_limit(total)) return p.i18n("{} or more", "{} 이상", low);
+  if (lacks_upper_limit(total)) return p.i18n("{} or more", low);
   const std::string high = format_significant(total.high, 3);
-  return low == high ? low : p.i18n("{} to {}", "{}~{}", low, high);
+  return low == high ? low : p.i18n("{} to {}", low, high);
 }
 
 PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
@@ -343,15 +318,14 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
       cheapest_feasible == contenders.end() ? HUGE_VAL : (*cheapest_feasible)->costs.total.high;
   std::erase_if(contenders,
                 [&](const CandidateDesign* d) { return d->costs.total.low > max_cost; });
-  PurchaseConclusion conclusion{i18n("Not decided yet", "아직 결정되지 않음"), {}};
+  PurchaseConclusion conclusion{i18n("Not decided yet"), {}};
   if (contenders.size() > 1) {
-    conclusion.sentences.push_back(i18n(
-        "{} of the {} designs are still candidates.", "{1}개 안 가운데 {0}개가 아직 후보입니다.",
-        capitalise(p.spell_number(contenders.size())), format_integer(p.purchase.designs.size())));
+    conclusion.sentences.push_back(i18n("{} of the {} designs are still candidates.",
+                                        capitalise(p.spell_number(contenders.size())),
+                                        format_integer(p.purchase.designs.size())));
   }
   conclusion.sentences.push_back(
-      i18n("More runs are needed to find the cheapest design that meets the objectives.",
-           "더 오래 계산해야 목표를 지키는 가장 싼 안을 가릴 수 있습니다."));
+      i18n("More runs are needed to find the cheapest design that meets the objectives."));
   std::string rows;
   for (const CandidateDesign* const d : first_n(contenders, kMaxContenders)) {
     const LifetimeCosts& c = d->costs;
@@ -363,12 +337,11 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
                            html_tag("td", p.rounded_duration_text(d->downtime_per_year_s), "n"));
   }
   if (rows.empty()) return conclusion;
-  conclusion.key_figures_html =
-      table_html({"", i18n("Upfront cost", "초기 비용"), i18n("Yearly cost", "연간 비용"),
-                  capitalise(i18n("total over {}, {}", "{} 합계({})", p.lifetime_text(),
-                                  escape_html(p.purchase.currency))),
-                  p.downtime_label()},
-                 rows, 1, 5);
+  conclusion.key_figures_html = table_html(
+      {"", i18n("Upfront cost"), i18n("Yearly cost"),
+       capitalise(i18n("total over {}, {}", p.lifetime_text(), escape_html(p.purchase.currency))),
+       p.downtime_label()},
+      rows, 1, 5);
   return conclusion;
 }
 
@@ -379,19 +352,15 @@ std::string single_design_headline(const PurchaseReportFormatter& p,
   const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s;
   const std::string downtime =
       p.counts_service_hours()
-          ? i18n("{} in service hours, {} allowed", "서비스 시간 중 중단 {}, 허용치 {}", time,
-                 p.exact_duration(budget_s.value_or(0.0)))
-          : i18n("down {} a year", "연간 중단 {}", time);
+          ? i18n("{} in service hours, {} allowed", time, p.exact_duration(budget_s.value_or(0.0)))
+          : i18n("down {} a year", time);
   if (!budget_s) return capitalise(downtime);
-  const std::string goal = p.availability_target_text().empty() ? i18n("its objective", "목표")
-                                                                : p.availability_target_text();
-  if (design.downtime_per_year_s.low > *budget_s)
-    return i18n("Misses {}: {}", "{} 미달: {}", goal, downtime);
-  if (design.downtime_per_year_s.high > *budget_s)
-    return i18n("Close to the limit: {}", "허용치에 근접: {}", downtime);
-  return describe_missed_objectives(p, design).empty()
-             ? i18n("Meets {}: {}", "{} 충족: {}", goal, downtime)
-             : i18n("Misses an objective", "목표 미달");
+  const std::string goal =
+      p.availability_target_text().empty() ? i18n("its objective") : p.availability_target_text();
+  if (design.downtime_per_year_s.low > *budget_s) return i18n("Misses {}: {}", goal, downtime);
+  if (design.downtime_per_year_s.high > *budget_s) return i18n("Close to the limit: {}", downtime);
+  return describe_missed_objectives(p, design).empty() ? i18n("Meets {}: {}", goal, downtime)
+                                                       : i18n("Misses an objective");
 }
 
 PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
@@ -402,11 +371,10 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
   if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
     const std::string target = p.availability_target_text();
     conclusion.sentences.push_back(
-        target.empty() ? i18n("The downtime limit is {} in an average year.",
-                              "연평균 중단 허용치는 {}입니다.", p.exact_duration(*budget_s))
-                       : i18n("The {} objective allows {} of downtime in an average year.",
-                              "목표 {}의 연평균 중단 허용치는 {}입니다.", target,
-                              p.exact_duration(*budget_s)));
+        target.empty()
+            ? i18n("The downtime limit is {} in an average year.", p.exact_duration(*budget_s))
+            : i18n("The {} objective allows {} of downtime in an average year.", target,
+                   p.exact_duration(*budget_s)));
     const std::optional<YearlyDowntimeProbabilities> probabilities =
         design.year_forecasts.empty() ? std::nullopt
                                       : design.year_forecasts.front().downtime_probabilities;
@@ -414,12 +382,12 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
       add_over_budget_year_sentence(p, design, conclusion.sentences);
     } else if (probabilities && !design.compiled->topology->objectives.window_s) {
       conclusion.sentences.push_back(
-          i18n("{} of 100 years exceed that limit.", "허용치를 넘는 해는 100년 중 {}입니다.",
-               capitalise(p.cases_in_100_text(probabilities->over_budget, "년"))));
+          i18n("{} of 100 years exceed that limit.",
+               capitalise(p.cases_in_100_text(probabilities->over_budget, "years"))));
     }
   } else if (!design.compiled->topology->objectives.any_set() &&
              p.purchase.plan_settings.bounds.empty()) {
-    conclusion.sentences.push_back(i18n("No objective was set.", "목표는 정하지 않았습니다."));
+    conclusion.sentences.push_back(i18n("No objective was set."));
   }
   std::vector<std::string> met;
   bool has_other_objectives = design.assessment.missed_objective == "request_availability";
@@ -430,16 +398,13 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
   }
   const std::vector<std::string> missed = describe_missed_objectives(p, design);
   if (!missed.empty() && has_other_objectives) {
-    conclusion.sentences.push_back(
-        i18n("Missed: {}.", "미달한 목표: {}.", i18n.join_names(missed)));
+    conclusion.sentences.push_back(i18n("Missed: {}.", i18n.join_names(missed)));
   }
   if (!met.empty()) {
-    conclusion.sentences.push_back(
-        i18n(design.compliance == ObjectiveCompliance::inconclusive ? "Other objectives: {}."
-                                                                    : "Met: {}.",
-             design.compliance == ObjectiveCompliance::inconclusive ? "그 밖의 목표: {}."
-                                                                    : "충족한 목표: {}.",
-             i18n.join_names(met)));
+    conclusion.sentences.push_back(i18n(design.compliance == ObjectiveCompliance::inconclusive
+                                            ? "Other objectives: {}."
+                                            : "Met: {}.",
+                                        i18n.join_names(met)));
   }
   return conclusion;
 }
@@ -482,13 +447,13 @@ std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatte
       continue;
     }
     const std::string detail =
-        p.i18n(" ({} instead of {})", "({}, 목표는 {})",
+        p.i18n(" ({} instead of {})",
                p.measure_value_text(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
                p.limit_value_text(o));
     add_unique(names, p.measure_label(o.measure) + (p.is_downtime_objective(o) ? "" : detail));
   }
   if (names.empty() && design.assessment.missed_objective == "request_availability")
-    names.push_back(p.i18n("availability, counting failed requests", "가용성(실패한 요청 포함)"));
+    names.push_back(p.i18n("availability, counting failed requests"));
   return names;
 }
 
@@ -502,15 +467,12 @@ std::string yearly_downtime_text(const PurchaseReportFormatter& p, const Candida
        ++y) {
     if (!(design.year_forecasts[y].downtime_s.value > 0.95 * total_downtime_s)) continue;
     const std::string time = p.rounded_duration_text(design.year_forecasts[y].downtime_s);
-    return overloaded ? p.i18n("overloaded for {} of year {}", "{1}년 차에 과부하 {0}", time,
-                               p.spell_number(y + 1))
-                      : p.i18n("down for {} of year {}", "{1}년 차에 중단 {0}", time,
-                               p.spell_number(y + 1));
+    return overloaded ? p.i18n("overloaded for {} of year {}", time, p.spell_number(y + 1))
+                      : p.i18n("down for {} of year {}", time, p.spell_number(y + 1));
   }
-  return overloaded ? p.i18n("overloaded {} a year", "연간 과부하 {}",
-                             p.rounded_duration_text(design.downtime_per_year_s))
-                    : p.i18n("down {} a year", "연간 중단 {}",
-                             p.rounded_duration_text(design.downtime_per_year_s));
+  return overloaded
+             ? p.i18n("overloaded {} a year", p.rounded_duration_text(design.downtime_per_year_s))
+             : p.i18n("down {} a year", p.rounded_duration_text(design.downtime_per_year_s));
 }
 
 std::size_t index_of_year_with_most_downtime(const PurchaseReportFormatter& p) {
@@ -534,14 +496,12 @@ PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
     conclusion.sentences.push_back(
         html_tag("span",
                  p.i18n("{} of the {} designs could not be evaluated: see the table of designs.",
-                        "{1}개 안 가운데 {0}개는 평가하지 못했습니다. 모든 안의 표를 보세요.",
                         unjudged_count, p.purchase.designs.size()),
                  "miss"));
   }
   if (p.best_design() != nullptr && p.best_design()->compiled->topology->services.size() > 1) {
     conclusion.sentences.push_back(
         p.i18n("Downtime on this page is for {}, the least available service.",
-               "이 쪽의 중단 시간은 가장 취약한 서비스({}) 기준입니다.",
                escape_html(p.purchase.reported_service_name)));
   }
   std::erase(conclusion.sentences, "");

@@ -18,13 +18,13 @@
 namespace nines::report::purchase {
 namespace {
 
-using PhraseTable = std::map<std::string, std::pair<const char*, const char*>, std::less<>>;
+using PhraseTable = std::map<std::string, const char*, std::less<>>;
 
 std::optional<std::string> look_up_phrase(const Localiser& i18n, const PhraseTable& table,
                                           std::string_view key, const std::string& argument = {}) {
   const auto entry = table.find(key);
   if (entry == table.end()) return std::nullopt;
-  return i18n(entry->second.first, entry->second.second, argument);
+  return i18n.in_context("option")(entry->second, argument);
 }
 
 /// Puts spaces between the words of a name: "web-servers" gives "web servers"; "db-1" stays.
@@ -64,29 +64,24 @@ const char* korean_counter(const FactorSetting& setting) {
 }
 
 const PhraseTable& action_phrases() {
-  static const PhraseTable kPhrases{{"keep", {"keep the {}", "{} 유지"}},
-                                    {"replace", {"replace the {}", "{} 교체"}},
-                                    {"upgrade", {"upgrade the {}", "{} 업그레이드"}},
-                                    {"renew", {"renew the {}", "{} 갱신"}},
-                                    {"extend", {"extend the {}", "{} 연장"}},
-                                    {"buy", {"buy the {}", "{} 구매"}},
-                                    {"rent", {"rent the {}", "{} 임차"}},
-                                    {"lease", {"lease the {}", "{} 리스"}}};
+  static const PhraseTable kPhrases{{"keep", "keep the {}"},       {"replace", "replace the {}"},
+                                    {"upgrade", "upgrade the {}"}, {"renew", "renew the {}"},
+                                    {"extend", "extend the {}"},   {"buy", "buy the {}"},
+                                    {"rent", "rent the {}"},       {"lease", "lease the {}"}};
   return kPhrases;
 }
 
 /// Returns the phrase for a level that is a common word, such as `with`, `keep` or `synchronous`.
 std::optional<std::string> common_level_phrase(const Localiser& i18n, const FactorSetting& setting,
                                                const std::vector<FactorSetting>& all) {
-  static const PhraseTable kPresence{
-      {"none", {"no {}", "{} 없음"}},   {"없음", {"no {}", "{} 없음"}},
-      {"no", {"no {}", "{} 없음"}},     {"without", {"without {}", "{} 없음"}},
-      {"with", {"with {}", "{} 포함"}}, {"yes", {"with {}", "{} 포함"}}};
+  static const PhraseTable kPresence{{"none", "no {}"},   {"없음", "no {}"},
+                                     {"no", "no {}"},     {"without", "without {}"},
+                                     {"with", "with {}"}, {"yes", "with {}"}};
   static const PhraseTable kReplicationModes{
-      {"synchronous", {"synchronous {}replication", "{}동기 복제"}},
-      {"asynchronous", {"asynchronous {}replication", "{}비동기 복제"}},
-      {"as drawn", {"{}replication as drawn", "{}현재 복제 방식"}},
-      {"semi synchronous", {"semi-synchronous {}replication", "{}반동기 복제"}}};
+      {"synchronous", "synchronous {}replication"},
+      {"asynchronous", "asynchronous {}replication"},
+      {"as drawn", "{}replication as drawn"},
+      {"semi synchronous", "semi-synchronous {}replication"}};
   const std::string factor = factor_text(setting);
   const std::string level = spaced_words(setting.level_label);
   if (auto phrase = look_up_phrase(i18n, kPresence, level, factor)) return phrase;
@@ -105,28 +100,25 @@ std::string count_setting_text(const Localiser& i18n, const FactorSetting& setti
   const std::string factor = factor_text(setting);
   const std::size_t space = setting.level_label.find(' ');
   const std::string count = setting.level_label.substr(0, space);
-  if (count == "0") return i18n("no {}", "{} 없음", factor);
-  std::string text = i18n("{0}\u00a0{2}", "{1} {0}{3}", count, factor,
-                          count == "1" ? singular(factor) : factor, korean_counter(setting));
+  if (count == "0") return i18n("no {}", factor);
+  std::string text = i18n("{0}\u00a0{2}", count, factor, count == "1" ? singular(factor) : factor,
+                          korean_counter(setting));
   if (space == std::string::npos) return text;
   const std::string mode = setting.level_label.substr(space + 1);
-  return i18n("{} with {}", "{}({})", text,
-              common_level_phrase(i18n, {setting.factor_name, mode}, {}).value_or(mode));
+  return i18n.in_context("option")(
+      "{} with {}", text,
+      common_level_phrase(i18n, {setting.factor_name, mode}, {}).value_or(mode));
 }
 
 /// Describes a number with a unit: "8 years", "260 EUR a month". Returns other text as it is.
 std::string quantity_text(const Localiser& i18n, const std::string& text) {
-  static const PhraseTable kUnits{
-      {"y", {"{} years", "{}년"}},    {"month", {"{} months", "{}개월"}},
-      {"week", {"{} weeks", "{}주"}}, {"d", {"{} days", "{}일"}},
-      {"h", {"{} h", "{}시간"}},      {"min", {"{} min", "{}분"}},
-      {"s", {"{} s", "{}초"}},        {"%", {"{} %", "{}%"}}};
+  static const PhraseTable kUnits{{"y", "{} years"}, {"month", "{} months"}, {"week", "{} weeks"},
+                                  {"d", "{} days"},  {"h", "{} h"},          {"min", "{} min"},
+                                  {"s", "{} s"},     {"%", "{} %"}};
   static const PhraseTable kPeriods{
-      {"y", {"{} a year", "연 {}"}},      {"month", {"{} a month", "월 {}"}},
-      {"week", {"{} a week", "주 {}"}},   {"d", {"{} a day", "하루 {}"}},
-      {"h", {"{} an hour", "시간당 {}"}}, {"min", {"{} a minute", "분당 {}"}},
-      {"s", {"{} a second", "초당 {}"}}};
-  if (text == "never") return i18n("never", "발생하지 않음");
+      {"y", "{} a year"},  {"month", "{} a month"}, {"week", "{} a week"}, {"d", "{} a day"},
+      {"h", "{} an hour"}, {"min", "{} a minute"},  {"s", "{} a second"}};
+  if (text == "never") return i18n("never");
   const std::size_t number_length = number_prefix_length(text);
   const std::optional<double> number = parse_number(text.substr(0, number_length)).value;
   if (!number) return text;
@@ -171,9 +163,9 @@ std::string take_uncertainty_range(const Localiser& i18n, std::string& text) {
   if (dots == std::string::npos || open == std::string::npos || open == 0 ||
       close == std::string::npos)
     return {};
-  std::string range = i18n("uncertain: {} to {}", "불확실 범위 {}~{}",
-                           quantity_text(i18n, text.substr(open + 1, dots - open - 1)),
-                           quantity_text(i18n, text.substr(dots + 2, close - dots - 2)));
+  std::string range =
+      i18n("uncertain: {} to {}", quantity_text(i18n, text.substr(open + 1, dots - open - 1)),
+           quantity_text(i18n, text.substr(dots + 2, close - dots - 2)));
   const std::size_t begin = text.find_last_not_of(' ', open - 1) + 1;
   text.erase(begin, close + 1 - begin);
   return range;
@@ -248,7 +240,7 @@ std::string setting_text(const Localiser& i18n, const FactorSetting& setting,
   const bool is_value = parse_si_value(label) || label.find('(') != std::string::npos;
   // A label of several words describes the only factor well enough without the factor's name.
   if (!is_value && all.size() == 1 && label.find(' ') != std::string::npos) return label;
-  return i18n("{} ({})", "{}({})", factor, is_value ? readable_value(i18n, label).value : label);
+  return i18n("{} ({})", factor, is_value ? readable_value(i18n, label).value : label);
 }
 
 std::string short_setting_text(const Localiser& i18n, const FactorSetting& setting,
@@ -285,51 +277,46 @@ std::string input_name(const Localiser& i18n, const NumericModelInput& input,
     }
   }
   std::string subject = entry_name(path[0], path[1], topologies);
-  if (!details.empty()) subject += i18n(" ({})", "({})", join(details, ", "));
-  return i18n("{0} of {1}", "{1} {0}", label, subject);
+  if (!details.empty()) subject += i18n(" ({})", join(details, ", "));
+  return i18n.in_context("purchase")("{0} of {1}", label, subject);
 }
 
 ReadableValue readable_value(const Localiser& i18n, const std::string& text_as_written) {
   std::string text = text_as_written;
   const std::string range = take_uncertainty_range(i18n, text);
   if (text.find('(') == std::string::npos) return {quantity_text(i18n, text), range};
-  const FileReader read_no_file = [](const std::string&, std::string&) { return std::nullopt; };
+  const FileReader read_no_file = [](const std::string&, Message&) { return std::nullopt; };
   const DistributionPtr distribution = parse_distribution(text, read_no_file).distribution;
   if (!distribution || !std::isfinite(distribution->mean())) return {text, range};
   const std::string mean = any_duration_text(i18n, distribution->mean());
   if (!(distribution->cv() > 0)) return {mean, range};
-  std::string spread = i18n("90\u00a0% between {} and {}", "90%는 {}~{}",
-                            any_duration_text(i18n, distribution->quantile(0.05)),
-                            any_duration_text(i18n, distribution->quantile(0.95)));
+  std::string spread =
+      i18n("90\u00a0% between {} and {}", any_duration_text(i18n, distribution->quantile(0.05)),
+           any_duration_text(i18n, distribution->quantile(0.95)));
   if (!range.empty()) spread += "; " + range;
-  return {i18n("{} on average", "평균 {}", mean), spread};
+  return {i18n("{} on average", mean), spread};
 }
 
 std::string with_currency(const Localiser& i18n, const std::string& digits,
                           const std::string& currency) {
-  static const PhraseTable kCurrencies{{"USD", {"{} USD", "{}달러"}},
-                                       {"EUR", {"{} EUR", "{}유로"}},
-                                       {"KRW", {"{} KRW", "{}원"}},
-                                       {"JPY", {"{} JPY", "{}엔"}}};
+  static const PhraseTable kCurrencies{
+      {"USD", "{} USD"}, {"EUR", "{} EUR"}, {"KRW", "{} KRW"}, {"JPY", "{} JPY"}};
   return look_up_phrase(i18n, kCurrencies, currency, digits).value_or(digits + " " + currency);
 }
 
 std::string weekly_window_text(const Localiser& i18n, const WeeklyWindow& window) {
-  static const PhraseTable kDays{{"mon", {"Mon", "월"}}, {"tue", {"Tue", "화"}},
-                                 {"wed", {"Wed", "수"}}, {"thu", {"Thu", "목"}},
-                                 {"fri", {"Fri", "금"}}, {"sat", {"Sat", "토"}},
-                                 {"sun", {"Sun", "일"}}};
+  static const PhraseTable kDays{{"mon", "Mon"}, {"tue", "Tue"}, {"wed", "Wed"}, {"thu", "Thu"},
+                                 {"fri", "Fri"}, {"sat", "Sat"}, {"sun", "Sun"}};
   const auto range_text = [&](const std::string& text) {
     const auto end_text = [&](const std::string& end) {
       return look_up_phrase(i18n, kDays, end).value_or(end);
     };
     const std::size_t dash = text.find('-');
     if (dash == std::string::npos) return end_text(text);
-    return i18n("{}–{}", "{}~{}", end_text(text.substr(0, dash)), end_text(text.substr(dash + 1)));
+    return i18n("{}–{}", end_text(text.substr(0, dash)), end_text(text.substr(dash + 1)));
   };
   const std::string& days = window.days;
-  return (days == "mon-sun" ? i18n("daily", "매일") : range_text(days)) + " " +
-         range_text(window.hours);
+  return (days == "mon-sun" ? i18n("daily") : range_text(days)) + " " + range_text(window.hours);
 }
 
 }  // namespace nines::report::purchase

@@ -13,12 +13,11 @@ namespace {
 /// Formats a yearly rate: "about 4 times a year", "once in about 7 years".
 std::string frequency_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
   if (per_year.value < 0.67)
-    return p.i18n("once in {}", "{}에 한 번", mean_time_between_events_text(p, per_year));
+    return p.i18n("once in {}", mean_time_between_events_text(p, per_year));
   const std::string count =
       per_year.value < 10 ? format_money(per_year.value) : format_significant(per_year.value, 2);
-  if (count == "2") return p.i18n("about twice a year", "1년에 두 번쯤");
-  return count == "1" ? p.i18n("about once a year", "1년에 한 번쯤")
-                      : p.i18n("about {} times a year", "1년에 {}번쯤", count);
+  if (count == "2") return p.i18n("about twice a year");
+  return count == "1" ? p.i18n("about once a year") : p.i18n("about {} times a year", count);
 }
 
 std::string simulated_years_text(const PurchaseReportFormatter& p) {
@@ -30,13 +29,10 @@ std::string outage_frequency_text(const PurchaseReportFormatter& p, const Servic
   const Localiser& i18n = p.i18n;
   if (s.no_downtime_seen || !(s.outages_per_year.value > 0)) {
     if (s.downtime_per_year_s.value > 0) return {};
-    return i18n("No outage in {} simulated years.", "시뮬레이션한 {}년 동안 중단이 없었습니다.",
-                simulated_years_text(p));
+    return i18n("No outage in {} simulated years.", simulated_years_text(p));
   }
-  return i18n(
-      "An outage occurs {}{}.", "중단은 {1}{0} 생깁니다.", frequency_text(p, s.outages_per_year),
-      p.counts_service_hours() ? i18n(", in or out of service hours", "서비스 시간 외까지 포함해 ")
-                               : "");
+  return i18n("An outage occurs {}{}.", frequency_text(p, s.outages_per_year),
+              p.counts_service_hours() ? i18n(", in or out of service hours") : "");
 }
 
 /// Returns the mean cost of an outage that lasts `length_s`; 0 if downtime has no price.
@@ -59,12 +55,10 @@ std::string outage_impact_text(const PurchaseReportFormatter& p, const ServiceEs
   if (p.counts_service_hours()) {
     const double share = p.best_design()->downtime_per_year_s.value / s.downtime_per_year_s.value;
     text += p.i18n(" On average, {} of that is in service hours.",
-                   " 그중 서비스 시간에 드는 것은 약 {}입니다.",
                    p.rounded_duration_text(share * length_s));
   }
   if (const double cost = outage_cost(p, s, length_s); cost > 0) {
-    text += p.i18n(" An outage of that length costs about {}.",
-                   " 이런 중단의 1회당 손실은 약 {}입니다.", p.rounded_money_text(cost));
+    text += p.i18n(" An outage of that length costs about {}.", p.rounded_money_text(cost));
   }
   return text;
 }
@@ -93,12 +87,9 @@ std::string worst_outage_text(const PurchaseReportFormatter& p, const ServiceEst
   if (!(s.longest_outage_s > 0.9 * s.downtime_per_year_s.value / s.outages_per_year.value))
     return {};
   const double cost = highest_outage_cost(p, s, s.longest_outage_s);
-  return p.i18n("The worst outage in {} simulated years lasted {}{}.",
-                "시뮬레이션한 {}년 중 최악의 중단은 {}{}입니다.", simulated_years_text(p),
+  return p.i18n("The worst outage in {} simulated years lasted {}{}.", simulated_years_text(p),
                 html_tag("b", p.rounded_duration_text(s.longest_outage_s)),
-                cost > 0
-                    ? p.i18n(", which costs up to {}", "(손실 최대 {})", p.rounded_money_text(cost))
-                    : "");
+                cost > 0 ? p.i18n(", which costs up to {}", p.rounded_money_text(cost)) : "");
 }
 
 /// Describes the outages that cause most of the downtime or, if all are alike, the average outage.
@@ -108,15 +99,13 @@ std::string outage_length_text(const PurchaseReportFormatter& p, const ServiceEs
   const double mean_s = s.downtime_per_year_s.value / s.outages_per_year.value;
   if (!longest || longest->mean_length_s < 1.2 * mean_s) {
     const std::string length = html_tag("b", p.rounded_duration_text(mean_s));
-    return i18n("It lasts {} on average.", "한 번에 평균 {} 이어집니다.", length) +
-           outage_impact_text(p, s, mean_s);
+    return i18n("It lasts {} on average.", length) + outage_impact_text(p, s, mean_s);
   }
   const std::string share =
       with_non_breaking_spaces(escape_html(i18n.rounded_percent(longest->downtime_share)));
   return i18n(
              "It lasts {0} on average, but {1} of the downtime comes from outages of about {2}, "
              "which occur {3}.",
-             "평균 {0} 이어지지만, 중단 시간의 {1}는 {3} 생기는 약 {2}짜리 중단에서 나옵니다.",
              p.rounded_duration_text(mean_s), share,
              html_tag("b", p.rounded_duration_text(longest->mean_length_s)),
              frequency_text(p, longest->per_year)) +
@@ -126,26 +115,24 @@ std::string outage_length_text(const PurchaseReportFormatter& p, const ServiceEs
 std::string long_outages_text(const PurchaseReportFormatter& p, const LongOutageRisk& risk) {
   const Localiser& i18n = p.i18n;
   const std::string limit =
-      risk.threshold_s == 3600 ? i18n("an hour", "1시간") : p.exact_duration(risk.threshold_s);
+      risk.threshold_s == 3600 ? i18n("an hour") : p.exact_duration(risk.threshold_s);
   std::vector<std::string> parts;
   if (risk.probability_per_year) {
-    parts.push_back(i18n("in {} of 100 years", "한 해에 {}",
-                         p.cases_in_100_text(*risk.probability_per_year, "%")));
+    parts.push_back(
+        i18n("in {} of 100 years", p.cases_in_100_text(*risk.probability_per_year, "percent")));
   }
   if (risk.probability_per_lifetime && (p.lifetime_years() > 1 || parts.empty())) {
-    parts.push_back(i18n("in {} of 100 periods of {}", "{1} 동안 {0}",
-                         p.cases_in_100_text(*risk.probability_per_lifetime, "%"),
+    parts.push_back(i18n("in {} of 100 periods of {}",
+                         p.cases_in_100_text(*risk.probability_per_lifetime, "percent"),
                          p.lifetime_text()));
   }
   if (parts.empty()) return {};
-  return i18n("An outage of over {} occurs {}.", "{} 넘는 중단이 생길 확률은 {}입니다.", limit,
-              join(parts, i18n(", and ", ", ")));
+  return i18n("An outage of over {} occurs {}.", limit, join(parts, i18n(", and ")));
 }
 
 std::string lost_writes_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
   const Localiser& i18n = p.i18n;
-  if (!(per_year.value > 0))
-    return i18n("No write was lost in the simulation.", "시뮬레이션에서 유실된 쓰기는 없었습니다.");
+  if (!(per_year.value > 0)) return i18n("No write was lost in the simulation.");
   Estimate incidents{0.0, 0.0, 0.0};
   for (const GroupEstimates& group : p.best_design()->assessment.estimates.groups) {
     if (!group.losses || !group.losses->has_write_rate) continue;
@@ -153,23 +140,19 @@ std::string lost_writes_text(const PurchaseReportFormatter& p, const Estimate& p
     incidents = {incidents.value + events.value, incidents.low + events.low,
                  incidents.high + events.high};
   }
-  std::string text = i18n("Lost writes: {} a year", "쓰기 유실은 연평균 {}",
-                          html_tag("b", p.count_text(per_year)));
+  std::string text = i18n("Lost writes: {} a year", html_tag("b", p.count_text(per_year)));
   if (incidents.value > 0) {
-    text +=
-        i18n(" ({} at a time, {})", "({1}, 한 번에 {0}건)",
-             format_significant(per_year.value / incidents.value, 2), frequency_text(p, incidents));
+    text += i18n(" ({} at a time, {})", format_significant(per_year.value / incidents.value, 2),
+                 frequency_text(p, incidents));
   }
-  return text + i18n(".", "입니다.");
+  return text + i18n.in_context("after a noun")(".");
 }
 
 std::string loss_of_all_replicas_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
   if (!(per_year.value > 0)) {
-    return p.i18n("No data loss occurred in the simulation.",
-                  "시뮬레이션에서 데이터 유실은 없었습니다.");
+    return p.i18n("No data loss occurred in the simulation.");
   }
   return p.i18n("A data loss, which destroys all live copies, occurs {}.",
-                "복제본을 모두 잃는 데이터 유실은 {} 생깁니다.",
                 html_tag("b", frequency_text(p, per_year)));
 }
 
@@ -183,8 +166,7 @@ bool has_data_loss_objective(const PurchaseReportFormatter& p, DataLossKind kind
 }
 
 std::string one_loss_text(const Localiser& i18n, DataLossKind kind) {
-  return kind == DataLossKind::lost_write ? i18n("a lost write", "쓰기 유실 1건")
-                                          : i18n("a data loss", "데이터 유실 1회");
+  return kind == DataLossKind::lost_write ? i18n("a lost write") : i18n("a data loss");
 }
 
 std::string data_loss_break_evens_text(const PurchaseReportFormatter& p, DataLossKind kind) {
@@ -202,8 +184,7 @@ std::string data_loss_break_evens_text(const PurchaseReportFormatter& p, DataLos
         assumes_no_losses || lost_no_write(rival) || lost_no_write(*p.best_design());
   }
   if (text.empty() || !assumes_no_losses) return text;
-  return text + p.i18n(" This assumes no losses where none were seen.",
-                       " 유실이 관측되지 않은 안은 유실이 없다고 가정했습니다.");
+  return text + p.i18n(" This assumes no losses where none were seen.");
 }
 
 std::string loss_price_text(const PurchaseReportFormatter& p, DataLossKind kind, double price,
@@ -211,13 +192,10 @@ std::string loss_price_text(const PurchaseReportFormatter& p, DataLossKind kind,
   const Localiser& i18n = p.i18n;
   const bool is_write = kind == DataLossKind::lost_write;
   const std::string loss = capitalise(one_loss_text(i18n, kind));
-  if (!(price > 0))
-    return i18n(" {} has no price here.", " {}의 손실은 비용에 넣지 않았습니다.", loss);
-  if (!(per_year.value > 0))
-    return i18n(" {} costs {}.", " {}의 손실은 {}입니다.", loss, p.exact_money(price));
+  if (!(price > 0)) return i18n(" {} has no price here.", loss);
+  if (!(per_year.value > 0)) return i18n(" {} costs {}.", loss, p.exact_money(price));
   const LifetimeCosts& costs = p.best_design()->costs;
-  return i18n(" {} costs {}, so expect to lose {} over {}.",
-              " {0}의 손실은 {1}이고, {3} 동안 예상 손실은 {2}입니다.", loss, p.exact_money(price),
+  return i18n(" {} costs {}, so expect to lose {} over {}.", loss, p.exact_money(price),
               p.rounded_money_text(is_write ? costs.lost_writes : costs.data_losses),
               p.lifetime_text());
 }
@@ -228,9 +206,9 @@ std::string mean_time_between_events_text(const PurchaseReportFormatter& p,
                                           const Estimate& per_year) {
   const auto years = [](double rate) { return format_significant(1 / rate, 2); };
   if (!has_wide_interval(per_year) || std::isinf(per_year.high))
-    return p.i18n("about {} years", "약 {}년", years(per_year.value));
-  if (!(per_year.low > 0)) return p.i18n("{} years or more", "{}년 이상", years(per_year.high));
-  return p.i18n("{} to {} years", "{}~{}년", years(per_year.high), years(per_year.low));
+    return p.i18n("about {} years", years(per_year.value));
+  if (!(per_year.low > 0)) return p.i18n("{} years or more", years(per_year.high));
+  return p.i18n("{} to {} years", years(per_year.high), years(per_year.low));
 }
 
 std::vector<std::string> outage_sentences(const PurchaseReportFormatter& p) {
@@ -256,8 +234,7 @@ std::vector<std::string> data_loss_paragraphs(const PurchaseReportFormatter& p) 
     if (!per_year || (!is_write && !(per_year->value > 0) && !(price > 0))) continue;
     std::string text =
         is_write ? lost_writes_text(p, *per_year) : loss_of_all_replicas_text(p, *per_year);
-    if (!has_data_loss_objective(p, kind))
-      text += p.i18n(" No limit was set for this.", " 허용치는 정하지 않았습니다.");
+    if (!has_data_loss_objective(p, kind)) text += p.i18n(" No limit was set for this.");
     const std::string break_evens = data_loss_break_evens_text(p, kind);
     if (!is_priced_by_writes && (price > 0 || !break_evens.empty()))
       text += loss_price_text(p, kind, price, *per_year) + break_evens;
@@ -272,13 +249,11 @@ std::string break_even_sentence(const PurchaseReportFormatter& p, const Candidat
   if (std::isinf(price.high)) return {};
   const std::string amount =
       has_wide_interval(price)
-          ? p.i18n("roughly {} (uncertain: {} to {})", "약 {}(오차 범위 {}~{})",
-                   p.rounded_money_text(price.value), p.rounded_money_text(price.low),
-                   p.rounded_money_text(price.high))
+          ? p.i18n("roughly {} (uncertain: {} to {})", p.rounded_money_text(price.value),
+                   p.rounded_money_text(price.low), p.rounded_money_text(price.high))
           : p.rounded_money_text(price);
-  return p.i18n(" If {} costs {} than {}, the cheapest design is {}.",
-                " {0}의 손실이 {2}보다 {1} 가장 저렴한 안은 {3}입니다.", loss,
-                is_cheapest_above ? p.i18n("more", "크면") : p.i18n("less", "작으면"), amount,
+  return p.i18n(" If {} costs {} than {}, the cheapest design is {}.", loss,
+                is_cheapest_above ? p.i18n.in_context("larger")("more") : p.i18n("less"), amount,
                 p.name_relative_to_best(rival));
 }
 

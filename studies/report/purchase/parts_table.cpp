@@ -20,17 +20,15 @@ std::string amount_cell(double amount) {
 
 std::string part_name(const PurchaseReportFormatter& p, const PartCosts& part) {
   const std::string name = escape_html(part.title.empty() ? part.name : part.title);
-  return part.kind == PartCosts::Kind::spare ? p.i18n("Spares ({})", "예비 부품({})", name)
-         : part.kind == PartCosts::Kind::crew
-             ? p.i18n("Repair service ({})", "수리 서비스({})", name)
-             : name;
+  return part.kind == PartCosts::Kind::spare  ? p.i18n("Spares ({})", name)
+         : part.kind == PartCosts::Kind::crew ? p.i18n("Repair service ({})", name)
+                                              : name;
 }
 
 std::string quantity_cell(const PurchaseReportFormatter& p, const PartCosts& part) {
   std::string text = format_integer(part.quantity);
-  if (part.is_on_demand) text = p.i18n("up to {}", "최대 {}", text);
-  if (part.owned_quantity > 0)
-    text += p.i18n(" ({} owned)", "(보유 {})", format_integer(part.owned_quantity));
+  if (part.is_on_demand) text = p.i18n("up to {}", text);
+  if (part.owned_quantity > 0) text += p.i18n(" ({} owned)", format_integer(part.owned_quantity));
   return text;
 }
 
@@ -65,12 +63,11 @@ class PartsTable {
       }
     }
     if (listed < parts.size()) {
-      add_row(rows, p_.i18n("{} other items", "그 밖의 항목 {}개", parts.size() - listed), others);
+      add_row(rows, p_.i18n("{} other items", parts.size() - listed), others);
     }
     const double repairs = costs_.repairs.value / p_.lifetime_years();
-    if (repairs >= 0.5)
-      add_row(rows, p_.i18n("Expected repairs", "예상 수리비"), {.yearly = repairs});
-    add_row(rows, p_.i18n("Total", "합계"),
+    if (repairs >= 0.5) add_row(rows, p_.i18n("Expected repairs"), {.yearly = repairs});
+    add_row(rows, p_.i18n("Total"),
             {costs_.upfront, costs_.purchases() - costs_.upfront, costs_.residual_value,
              costs_.running_costs / p_.lifetime_years() + repairs});
     const std::vector<std::string> heads = headers();
@@ -79,8 +76,7 @@ class PartsTable {
         has_residual_value_
             ? html_tag("p",
                        p_.i18n("Residual value: the salvage value of all parts, plus the share of "
-                               "their price that is not yet written off",
-                               "잔존 가치: 모든 부품의 처분 가격과 아직 상각되지 않은 금액의 합"),
+                               "their price that is not yet written off"),
                        "note")
             : "";
     const bool has_two_header_lines = heads.size() > 6;
@@ -104,15 +100,14 @@ class PartsTable {
     const Localiser& i18n = p_.i18n;
     std::vector<std::string> heads{
         with_non_breaking_spaces(
-            p_.is_single_design()
-                ? i18n("Parts, in {}", "품목({})", escape_html(p_.purchase.currency))
-                : i18n("What you buy, in {}", "구매 품목({})", escape_html(p_.purchase.currency))),
-        i18n("Quantity", "수량"), i18n("Unit price", "단가"), i18n("Upfront", "초기 비용")};
-    if (has_own_lifetimes_) heads.push_back(i18n("Lifetime", "수명"));
-    if (has_later_purchases_) heads.push_back(i18n("Bought later", "이후 구매"));
-    if (has_residual_value_) heads.push_back(i18n("Residual value", "잔존 가치"));
-    heads.push_back(i18n("Yearly, per unit", "단위당 연간 비용"));
-    heads.push_back(i18n("Yearly", "연간 비용"));
+            p_.is_single_design() ? i18n("Parts, in {}", escape_html(p_.purchase.currency))
+                                  : i18n("What you buy, in {}", escape_html(p_.purchase.currency))),
+        i18n("Quantity"), i18n("Unit price"), i18n("Upfront")};
+    if (has_own_lifetimes_) heads.push_back(i18n("Lifetime"));
+    if (has_later_purchases_) heads.push_back(i18n("Bought later"));
+    if (has_residual_value_) heads.push_back(i18n("Residual value"));
+    heads.push_back(i18n("Yearly, per unit"));
+    heads.push_back(i18n("Yearly"));
     return heads;
   }
 
@@ -148,15 +143,14 @@ class PartsTable {
     const double later = costs_.purchases() - costs_.upfront;
     const double yearly = (costs_.running_costs + costs_.repairs.value) / years;
     const double losses = costs_.outage_and_data_loss_cost();
-    add(costs_.upfront, i18n("{} upfront", "초기 {}", format_money(costs_.upfront)));
-    add(later, i18n("{} later", "이후 구매 {}", format_money(later)));
-    add(yearly,
-        i18n("{} × {} yearly", "{}년 × 연간 {}", format_decimal(years, 3), format_money(yearly)));
-    add(losses, i18n("{} expected losses", "예상 손실 {}",
+    add(costs_.upfront, i18n("{} upfront", format_money(costs_.upfront)));
+    add(later, i18n("{} later", format_money(later)));
+    add(yearly, i18n("{} × {} yearly", format_decimal(years, 3), format_money(yearly)));
+    add(losses, i18n("{} expected losses",
                      losses < 100 ? format_money(losses) : format_significant(losses, 3)));
     std::string text = join(terms, " + ");
     if (has_residual_value_)
-      text += i18n(" − {} residual value", " − 잔존 가치 {}", format_money(costs_.residual_value));
+      text += i18n(" − {} residual value", format_money(costs_.residual_value));
     const std::string total = total_cost_text(p_, costs_);
     return text + (total == p_.exact_money(costs_.total.value) ? " = " : " ≈ ") + total;
   }
@@ -183,11 +177,11 @@ std::vector<std::string> parts_not_in(const PurchaseReportFormatter& p,
     }
     if (part.quantity <= shared) continue;
     const std::string price =
-        part.unit_price > 0
-            ? p.exact_money(part.unit_price)
-            : p.i18n("{} a year", "연 {}", p.exact_money(part.unit_running_cost_per_year));
-    texts.push_back(p.i18n("{0}\u00a0×\u00a0{1} at {2}", "{1}\u00a0×\u00a0{0}(단가 {2})",
-                           part.quantity - shared, part_name(p, part), price));
+        part.unit_price > 0 ? p.exact_money(part.unit_price)
+                            : p.i18n.in_context("purchase")(
+                                  "{} a year", p.exact_money(part.unit_running_cost_per_year));
+    texts.push_back(
+        p.i18n("{0}\u00a0×\u00a0{1} at {2}", part.quantity - shared, part_name(p, part), price));
   }
   return texts;
 }
@@ -208,10 +202,8 @@ std::string parts_difference_text(const PurchaseReportFormatter& p, const Candid
   const std::vector<std::string> added = parts_not_in(p, design.costs.parts, chosen);
   const std::vector<std::string> dropped = parts_not_in(p, chosen, design.costs.parts);
   std::string text;
-  if (!added.empty())
-    text += p.i18n(" It adds {}.", " 추가 품목: {}.", p.i18n.join_names(added, 2));
-  if (!dropped.empty())
-    text += p.i18n(" It drops {}.", " 빠지는 품목: {}.", p.i18n.join_names(dropped, 2));
+  if (!added.empty()) text += p.i18n(" It adds {}.", p.i18n.join_names(added, 2));
+  if (!dropped.empty()) text += p.i18n(" It drops {}.", p.i18n.join_names(dropped, 2));
   return text;
 }
 

@@ -175,7 +175,7 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result, 
       if (d.objectives.empty()) return result.is_conclusive ? "the cheapest" : "undecided";
       return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
     case nines::DesignVerdict::infeasible:
-      if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason;
+      if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason.english();
       return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
                                                         : missed_objective_text(d, lifetime_s);
     case nines::DesignVerdict::costs_more: {
@@ -475,7 +475,7 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
         result.chosen_index == d.design_index && result.is_conclusive
             ? "chosen"
             : verdict_reason(d, result, loaded.base_topology->topology->costs.asset_lifetime_s);
-    if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason;
+    if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason.english();
     if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
     if (d.yearly_cost_above_chosen_design)
       entry["costs_more_by_per_year"] = *d.yearly_cost_above_chosen_design;

@@ -16,8 +16,6 @@
 namespace nines::report::purchase {
 namespace {
 
-using BilingualText = std::pair<const char*, const char*>;
-
 bool has_any_price(const std::vector<double>& prices) {
   return std::ranges::any_of(prices, [](double price) { return price > 0; });
 }
@@ -48,10 +46,10 @@ std::string PurchaseReportFormatter::priced_loss_kinds_text() const {
   if (best_design() == nullptr) return {};
   const CompiledCosts& prices = best_design()->compiled->system->costs;
   std::vector<std::string> kinds;
-  if (has_any_price(prices.downtime_cost_per_s)) kinds.push_back(i18n("downtime", "중단"));
-  if (has_any_price(prices.failed_request_cost))
-    kinds.push_back(i18n("failed requests", "요청 실패"));
-  if (prices.prices_lost_data()) kinds.push_back(i18n("lost data", "데이터 유실"));
+  if (has_any_price(prices.downtime_cost_per_s))
+    kinds.push_back(i18n.in_context("purchase")("downtime"));
+  if (has_any_price(prices.failed_request_cost)) kinds.push_back(i18n("failed requests"));
+  if (prices.prices_lost_data()) kinds.push_back(i18n("lost data"));
   return language == Language::korean ? join(kinds, "·") : i18n.join_names(kinds);
 }
 
@@ -60,13 +58,13 @@ std::string PurchaseReportFormatter::value_or_range_text(const Estimate& e, Form
                                                          Format coarse_format) const {
   const double half_width = 0.5 * (e.high - std::max(0.0, e.low));
   if (half_width <= 0.1 * e.value || e.high <= 0) return format(e.value);
-  if (std::isinf(e.high) && !(e.value > 0)) return i18n("none seen", "관측되지 않음");
-  if (std::isinf(e.high)) return i18n("{} or more", "{} 이상", coarse_format(e.low));
-  if (!has_wide_interval(e)) return i18n("about {}", "약 {}", coarse_format(e.value));
-  if (e.low < 0.1 * e.high) return i18n("less than {}", "{} 미만", coarse_format(e.high));
+  if (std::isinf(e.high) && !(e.value > 0)) return i18n("none seen");
+  if (std::isinf(e.high)) return i18n("{} or more", coarse_format(e.low));
+  if (!has_wide_interval(e)) return i18n("about {}", coarse_format(e.value));
+  if (e.low < 0.1 * e.high) return i18n("less than {}", coarse_format(e.high));
   const std::string low = coarse_format(e.low);
   const std::string high = coarse_format(e.high);
-  return low == high ? i18n("about {}", "약 {}", low) : i18n("{} to {}", "{}~{}", low, high);
+  return low == high ? i18n("about {}", low) : i18n("{} to {}", low, high);
 }
 
 std::string PurchaseReportFormatter::with_plan_currency(const std::string& digits) const {
@@ -93,57 +91,53 @@ std::string PurchaseReportFormatter::exact_money(double amount) const {
 
 std::string PurchaseReportFormatter::rounded_duration_text(double seconds) const {
   const auto rounded_to = [&](double unit_s) { return std::llround(seconds / unit_s); };
-  if (!(seconds > 0)) return with_non_breaking_spaces(i18n("0 s", "0초"));
+  if (!(seconds > 0)) return with_non_breaking_spaces(i18n("0 s"));
   if (seconds < 0.95) return with_non_breaking_spaces(i18n.rough_duration(seconds));
-  if (rounded_to(1) < 60) return with_non_breaking_spaces(i18n("{} s", "{}초", rounded_to(1)));
-  if (rounded_to(60) < 60) return with_non_breaking_spaces(i18n("{} min", "{}분", rounded_to(60)));
+  if (rounded_to(1) < 60) return with_non_breaking_spaces(i18n("{} s", rounded_to(1)));
+  if (rounded_to(60) < 60) return with_non_breaking_spaces(i18n("{} min", rounded_to(60)));
   if (rounded_to(600) < 60 && rounded_to(600) % 6 != 0) {
     return with_non_breaking_spaces(
-        i18n("{} h {} min", "{}시간 {}분", rounded_to(600) / 6, rounded_to(600) % 6 * 10));
+        i18n("{} h {} min", rounded_to(600) / 6, rounded_to(600) % 6 * 10));
   }
-  if (rounded_to(3600) < 72)
-    return with_non_breaking_spaces(i18n("{} h", "{}시간", rounded_to(3600)));
-  return with_non_breaking_spaces(i18n("{} days", "{}일", rounded_to(86400)));
+  if (rounded_to(3600) < 72) return with_non_breaking_spaces(i18n("{} h", rounded_to(3600)));
+  return with_non_breaking_spaces(i18n("{} days", rounded_to(86400)));
 }
 
 std::string PurchaseReportFormatter::rounded_duration_text(const Estimate& seconds) const {
-  if (seconds.high > 0 && seconds.high < 1) return i18n("less than 1\u00a0s", "1초 미만");
+  if (seconds.high > 0 && seconds.high < 1) return i18n("less than 1\u00a0s");
   const auto format = [&](double x) { return rounded_duration_text(x); };
   return value_or_range_text(seconds, format, format);
 }
 
-std::string PurchaseReportFormatter::count_text(const Estimate& count,
-                                                const char* korean_counter) const {
+std::string PurchaseReportFormatter::count_text(const Estimate& count, const char* context) const {
   const auto format = [&](double x) {
-    return i18n("{0}", "{0}{1}", format_significant(x, 2), korean_counter);
+    return i18n.in_context(context)("{}", format_significant(x, 2));
   };
   return value_or_range_text(count, format, format);
 }
 
 std::string PurchaseReportFormatter::cases_in_100_text(const Estimate& share,
-                                                       const char* korean_counter) const {
-  const auto cases = [&](double count) { return i18n("{0}", "{0}{1}", count, korean_counter); };
-  if (share.value < 0.005 && share.high < 0.01) return i18n("fewer than {}", "{} 미만", cases(1));
-  if (share.value < 0.005) return i18n("at most {}", "최대 {}", cases(std::ceil(100 * share.high)));
-  if (share.value >= 0.995 && share.low > 0.99) return i18n("more than {}", "{} 초과", cases(99));
-  if (share.value >= 0.995)
-    return i18n("at least {}", "최소 {}", cases(std::floor(100 * share.low)));
+                                                       const char* context) const {
+  const auto cases = [&](double count) { return i18n.in_context(context)("{}", count); };
+  if (share.value < 0.005 && share.high < 0.01) return i18n("fewer than {}", cases(1));
+  if (share.value < 0.005) return i18n("at most {}", cases(std::ceil(100 * share.high)));
+  if (share.value >= 0.995 && share.low > 0.99) return i18n("more than {}", cases(99));
+  if (share.value >= 0.995) return i18n("at least {}", cases(std::floor(100 * share.low)));
   const std::string rounded = cases(std::round(100 * share.value));
-  return share.high - share.low > 0.06 ? i18n("about {}", "약 {}", rounded) : rounded;
+  return share.high - share.low > 0.06 ? i18n("about {}", rounded) : rounded;
 }
 
 std::string PurchaseReportFormatter::downtime_label() const {
-  return counts_service_hours()
-             ? i18n("Yearly downtime in service hours", "서비스 시간 중 연간 중단")
-             : i18n("Mean yearly downtime", "연평균 중단");
+  return counts_service_hours() ? i18n("Yearly downtime in service hours")
+                                : i18n("Mean yearly downtime");
 }
 
 std::string PurchaseReportFormatter::service_hours_text() const {
   const ServiceHours& counted = *best_design()->compiled->topology->objectives.service_hours;
-  std::string hours = counted.included() ? weekly_window_text(i18n, *counted.included())
-                                         : i18n("all hours", "모든 시간");
+  std::string hours =
+      counted.included() ? weekly_window_text(i18n, *counted.included()) : i18n("all hours");
   if (counted.maintenance()) {
-    hours += i18n(", except the maintenance window {}", ", 점검 시간 {} 제외",
+    hours += i18n(", except the maintenance window {}",
                   weekly_window_text(i18n, *counted.maintenance()));
   }
   return escape_html(hours);
@@ -162,9 +156,9 @@ std::string PurchaseReportFormatter::period_text(double seconds) const {
     const double months = 12 * seconds / kYear_s;
     if (months < 1.5 || std::fabs(months - std::round(months)) > 1e-6)
       return exact_duration(seconds);
-    return with_non_breaking_spaces(i18n("{} months", "{}개월", std::llround(months)));
+    return with_non_breaking_spaces(i18n("{} months", std::llround(months)));
   }
-  return i18n(whole_years == 1 ? "{} year" : "{} years", "{}년",
+  return i18n(whole_years == 1 ? "{} year" : "{} years",
               spell_number(static_cast<std::size_t>(whole_years)));
 }
 
@@ -181,34 +175,34 @@ std::string PurchaseReportFormatter::availability_target_text() const {
 }
 
 std::string PurchaseReportFormatter::measure_label(const std::string& key) const {
-  static const std::map<std::string, BilingualText> kMeasureLabels{
-      {"unavailability", {"downtime a year", "연간 중단 시간"}},
-      {"downtime_per_year_s", {"downtime a year", "연간 중단 시간"}},
-      {"outages_per_year", {"outages a year", "연간 중단 횟수"}},
-      {"failed_requests_per_year", {"failed requests a year", "연간 실패 요청 수"}},
-      {"lost_writes_per_year", {"lost writes a year", "연간 유실 쓰기 수"}},
-      {"data_losses_per_year", {"total data losses a year", "연간 전체 데이터 유실 횟수"}},
-      {"response_time_s", {"response time", "응답 시간"}},
-      {"request_availability", {"request success rate", "요청 성공률"}},
-      {"requests", {"request success rate", "요청 성공률"}},
-      {"availability", {"availability", "가용성"}},
-      {kServiceHoursMeasure, {"availability in service hours", "서비스 시간 중 가용성"}},
-      {"rto_s", {"longest outage (RTO)", "최장 중단 시간(RTO)"}},
-      {"rpo_writes", {"most writes lost (RPO)", "최대 쓰기 유실(RPO)"}},
-      {"rpo_s", {"data loss window (RPO)", "최대 유실 시간(RPO)"}}};
+  static const std::map<std::string, const char*> kMeasureLabels{
+      {"unavailability", "downtime a year"},
+      {"downtime_per_year_s", "downtime a year"},
+      {"outages_per_year", "outages a year"},
+      {"failed_requests_per_year", "failed requests a year"},
+      {"lost_writes_per_year", "lost writes a year"},
+      {"data_losses_per_year", "total data losses a year"},
+      {"response_time_s", "response time"},
+      {"request_availability", "request success rate"},
+      {"requests", "request success rate"},
+      {"availability", "availability"},
+      {kServiceHoursMeasure, "availability in service hours"},
+      {"rto_s", "longest outage (RTO)"},
+      {"rpo_writes", "most writes lost (RPO)"},
+      {"rpo_s", "data loss window (RPO)"}};
   const auto at = kMeasureLabels.find(key);
   return at == kMeasureLabels.end() ? escape_html(format_measure_name(key))
-                                    : i18n(at->second.first, at->second.second);
+                                    : i18n.in_context("measure")(at->second);
 }
 
 std::string PurchaseReportFormatter::measure_value_text(const std::string& key, double value,
                                                         double half_width) const {
   if (key == "unavailability") return exact_duration(value * kYear_s);
   if (key.ends_with("_s")) return exact_duration(value);
-  if (key == "rpo_writes") return i18n("{}", "{}건", format_number(value));
+  if (key == "rpo_writes") return i18n.in_context("writes")("{}", format_number(value));
   const std::string text = format_measure_value(key, value, half_width);
   return with_non_breaking_spaces(
-      text.ends_with(" %") ? i18n("{} %", "{}%", text.substr(0, text.size() - 2)) : text);
+      text.ends_with(" %") ? i18n("{} %", text.substr(0, text.size() - 2)) : text);
 }
 
 std::string PurchaseReportFormatter::limit_value_text(const ObjectiveResult& o) const {
@@ -218,8 +212,8 @@ std::string PurchaseReportFormatter::limit_value_text(const ObjectiveResult& o) 
 
 std::string PurchaseReportFormatter::limit_text(const ObjectiveResult& o) const {
   const std::string value = limit_value_text(o);
-  return o.is_minimum ? i18n("at least {}", "{} 이상", value)
-                      : i18n("at most {}", "{} 이하", value);
+  return o.is_minimum ? i18n.in_context("limit")("at least {}", value)
+                      : i18n.in_context("limit")("at most {}", value);
 }
 
 bool PurchaseReportFormatter::are_all_factors_set_to_none(const CandidateDesign& design) const {
@@ -229,9 +223,9 @@ bool PurchaseReportFormatter::are_all_factors_set_to_none(const CandidateDesign&
 
 std::string PurchaseReportFormatter::design_name(const CandidateDesign& design) const {
   const std::vector<FactorSetting>& settings = design.factor_settings;
-  if (settings.empty()) return i18n("the current design", "현재 구성");
+  if (settings.empty()) return i18n("the current design");
   if (settings.size() == 1) return escape_html(setting_text(i18n, settings.front(), settings));
-  if (are_all_factors_set_to_none(design)) return i18n("none of them", "모두 없음");
+  if (are_all_factors_set_to_none(design)) return i18n("none of them");
   std::vector<std::string> parts;
   // "Generator alone" implies that the other options are left out, but "2 servers" does not.
   const bool names_an_option = std::ranges::any_of(settings, [](const FactorSetting& s) {
@@ -241,7 +235,7 @@ std::string PurchaseReportFormatter::design_name(const CandidateDesign& design) 
     if (!is_left_out(setting) || !names_an_option)
       parts.push_back(escape_html(setting_text(i18n, setting, settings)));
   }
-  return parts.size() == 1 ? i18n("{} alone", "{}만", parts.front()) : join(parts, ", ");
+  return parts.size() == 1 ? i18n("{} alone", parts.front()) : join(parts, ", ");
 }
 
 std::vector<FactorSetting> PurchaseReportFormatter::settings_differing_from_best(
@@ -264,15 +258,14 @@ std::string PurchaseReportFormatter::name_relative_to_best(const CandidateDesign
   if (changes.empty() || changes.size() == design.factor_settings.size())
     return design_name(design);
   const std::string list = i18n.join_names(changes, changes.size());
-  return list.starts_with("with") ? i18n("the same {}", "변경안({})", list)
-                                  : i18n("the same with {}", "변경안({})", list);
+  return list.starts_with("with") ? i18n("the same {}", list) : i18n("the same with {}", list);
 }
 
 std::string PurchaseReportFormatter::short_design_name(const CandidateDesign& design) const {
   const std::vector<FactorSetting>& settings = design.factor_settings;
-  if (settings.empty()) return i18n("current", "현재 구성");
+  if (settings.empty()) return i18n("current");
   if (settings.size() >= 3 && &design == best_design() && has_conclusive_choice())
-    return i18n("chosen", "선택한 안");
+    return i18n("chosen");
   const auto text_of = [&](const FactorSetting& s) {
     return short_setting_text(i18n, s, settings);
   };
@@ -280,7 +273,7 @@ std::string PurchaseReportFormatter::short_design_name(const CandidateDesign& de
       !changed.empty() && has_conclusive_choice())
     return join(changed, ", ", text_of);
   if (are_all_factors_set_to_none(design))
-    return settings.size() == 1 ? text_of(settings.front()) : i18n("none of them", "모두 없음");
+    return settings.size() == 1 ? text_of(settings.front()) : i18n("none of them");
   std::vector<std::string> parts;
   for (const FactorSetting& setting : settings) {
     if (!is_left_out(setting)) parts.push_back(text_of(setting));
@@ -316,9 +309,9 @@ std::string PurchaseReportFormatter::as_sentence_start(const std::string& html) 
 }
 
 std::string PurchaseReportFormatter::sensitivity_outcome_text(const SensitivityTrial& trial) const {
-  if (is_single_design()) return trial.chosen_index ? i18n("met", "충족") : i18n("missed", "미달");
+  if (is_single_design()) return trial.chosen_index ? i18n("met") : i18n("missed");
   return trial.chosen_index ? name_relative_to_best(purchase.designs[*trial.chosen_index])
-                            : i18n("no design qualifies", "충분한 안 없음");
+                            : i18n("no design qualifies");
 }
 
 }  // namespace nines::report::purchase

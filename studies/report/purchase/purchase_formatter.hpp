@@ -68,9 +68,9 @@ class PurchaseReportFormatter {
   }
   /// Formats a number of things, such as lost writes, to two significant digits. In Korean,
   /// `korean_counter` follows the number.
-  std::string count_text(const Estimate& count, const char* korean_counter = "건") const;
+  std::string count_text(const Estimate& count, const char* context = "writes") const;
   /// Formats a probability as a number of cases out of 100: "19", "fewer than 1".
-  std::string cases_in_100_text(const Estimate& share, const char* korean_counter = "") const;
+  std::string cases_in_100_text(const Estimate& share, const char* context = "") const;
   /// Returns the title of a figure or column that shows `CandidateDesign::downtime_per_year_s`.
   std::string downtime_label() const;
   /// Describes the hours that count: "Mon–Fri 08:00–18:00".

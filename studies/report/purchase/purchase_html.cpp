@@ -183,17 +183,16 @@ std::string signature_html(const PurchaseReportFormatter& p) {
   if (!p.purchase.is_conclusive || p.best_design() == nullptr ||
       (!p.is_single_design() && !p.has_conclusive_choice()))
     return {};
-  const std::string accept_label = p.is_single_design()
-                                       ? i18n("Accepted as is", "현재대로 승인")
-                                       : i18n("Approved as recommended", "권고대로 승인");
-  const std::string reject_label = p.is_single_design() ? i18n("Changes needed", "변경 필요")
-                                                        : i18n("Another design", "다른 안");
+  const std::string accept_label =
+      p.is_single_design() ? i18n("Accepted as is") : i18n("Approved as recommended");
+  const std::string reject_label =
+      p.is_single_design() ? i18n("Changes needed") : i18n("Another design");
   const std::string line = html_tag("div", "", "line");
   return html_tag("div",
                   html_tag("div", html_tag("p", "<i></i>" + accept_label) +
                                       html_tag("p", "<i></i>" + reject_label + ": <u></u>")) +
-                      html_tag("div", line + i18n("Name, date", "이름, 날짜")) +
-                      html_tag("div", line + i18n("Signature", "서명")),
+                      html_tag("div", line + i18n("Name, date")) +
+                      html_tag("div", line + i18n("Signature")),
                   "sign");
 }
 
@@ -202,8 +201,7 @@ std::string signature_html(const PurchaseReportFormatter& p) {
 FirstPage make_first_page(const PurchaseReportFormatter& p, ChartInclusion charts,
                           const std::string& caveat) {
   const Localiser& i18n = p.i18n;
-  std::string subject = p.is_single_design() ? i18n("One design, no alternative compared",
-                                                    "안 하나, 비교한 대안 없음")
+  std::string subject = p.is_single_design() ? i18n("One design, no alternative compared")
                                              : escape_html(p.purchase.topology_title);
   if (!caveat.empty()) subject += ". " + escape_html(caveat);
   const std::string question = escape_html(p.purchase.study_title);
@@ -218,10 +216,8 @@ FirstPage make_first_page(const PurchaseReportFormatter& p, ChartInclusion chart
                                           conclusion.height_mm - parts.height_mm - foot_mm);
   const std::string footer =
       p.is_single_design()
-          ? i18n("Next pages: assumptions and sources, full results, how it was computed",
-                 "다음 쪽: 가정과 출처, 전체 결과, 계산 방법")
-          : i18n("Next pages: assumptions and sources, all designs, causes, how it was computed",
-                 "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법");
+          ? i18n("Next pages: assumptions and sources, full results, how it was computed")
+          : i18n("Next pages: assumptions and sources, all designs, causes, how it was computed");
   page.html =
       html_tag("section",
                html_tag("p", subject, "for") + html_tag("p", question, "ask") + conclusion.html +
@@ -242,7 +238,7 @@ std::string document_html(const PurchaseReportFormatter& p, const std::string& s
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<title>{}</title>\n<style>{}</style>\n</head>\n<body>\n{}</body>\n</html>\n",
-      p.i18n("en", "ko"), escape_html(p.purchase.study_title), kPrintPageCss, sheets);
+      p.i18n("en"), escape_html(p.purchase.study_title), kPrintPageCss, sheets);
 }
 
 }  // namespace purchase

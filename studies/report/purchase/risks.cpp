@@ -25,7 +25,7 @@ AttributedDowntime attributed_downtime(const PurchaseReportFormatter& p) {
   const double even_s =
       all_hours_s.value * p.purchase.service_time_per_year_s.value_or(0.0) / kYear_s;
   if (std::fabs(counted_s.value - even_s) <= 0.15 * even_s) return {counted_s};
-  return {all_hours_s, p.i18n(", counting all hours", "(모든 시간 기준)")};
+  return {all_hours_s, p.i18n(", counting all hours")};
 }
 
 /// Returns the name of the load surge that triggers most of the downtime, or "" if none does.
@@ -41,14 +41,11 @@ std::string main_causes_text(const PurchaseReportFormatter& p) {
   if (causes.empty()) return {};
   std::string first_cause = escape_html(causes.front().label);
   if (const std::string surge = dominant_load_surge_name(p); !surge.empty()) {
-    first_cause = p.i18n("{} overloads the running servers",
-                         "{} 때 가동 중인 서버의 용량을 넘는 부하", escape_html(surge));
+    first_cause = p.i18n("{} overloads the running servers", escape_html(surge));
   }
-  if (causes.front().share.low > 0.5)
-    return p.i18n("Main cause: {}.", "주된 원인: {}.", first_cause);
-  if (causes.size() == 1) return p.i18n("Observed cause: {}.", "관측된 원인: {}.", first_cause);
-  return p.i18n("Largest causes: {}; {}.", "큰 원인: {}; {}.", first_cause,
-                escape_html(causes[1].label));
+  if (causes.front().share.low > 0.5) return p.i18n("Main cause: {}.", first_cause);
+  if (causes.size() == 1) return p.i18n("Observed cause: {}.", first_cause);
+  return p.i18n("Largest causes: {}; {}.", first_cause, escape_html(causes[1].label));
 }
 
 /// Describes the year with the most downtime. Returns "" if all years are alike.
@@ -62,19 +59,16 @@ std::string worst_year_text(const PurchaseReportFormatter& p) {
   for (const YearForecast& other_year : years) other_years_s += other_year.downtime_s.value;
   std::vector<std::string> sentences;
   if (worst.downtime_s.low > 19 * other_years_s) {
-    sentences.push_back(i18n("Nearly all of the downtime comes in year {}.",
-                             "중단은 거의 모두 {}년 차에 생깁니다.", year));
+    sentences.push_back(i18n("Nearly all of the downtime comes in year {}.", year));
   } else if (worst.downtime_s.low > other_years_s) {
-    sentences.push_back(
-        i18n("Year {} has most of the downtime.", "중단은 대부분 {}년 차에 생깁니다.", year));
+    sentences.push_back(i18n("Year {} has most of the downtime.", year));
   }
   sentences.push_back(load_vs_capacity_text(p, *p.best_design()));
   if (worst.downtime_probabilities && p.purchase.yearly_downtime_budget_s &&
       worst.downtime_probabilities->over_budget.value >= 0.005) {
-    sentences.push_back(i18n("In {} of 100 cases, year {} exceeds the downtime limit.",
-                             "{1}년 차에 연간 허용치를 넘을 확률은 {0}입니다.",
-                             p.cases_in_100_text(worst.downtime_probabilities->over_budget, "%"),
-                             year));
+    sentences.push_back(
+        i18n("In {} of 100 cases, year {} exceeds the downtime limit.",
+             p.cases_in_100_text(worst.downtime_probabilities->over_budget, "percent"), year));
   }
   std::erase(sentences, "");
   return join(sentences, " ");
@@ -89,8 +83,7 @@ std::string overload_start_month_text(const PurchaseReportFormatter& p) {
         find_bottleneck(*p.best_design()->compiled->topology, (month - 0.5) * month_s);
     if (!bottleneck || bottleneck->load_per_s <= bottleneck->capacity_per_s) continue;
     if (month == last_month) break;
-    return p.i18n("From month {} on, the load exceeds this design's capacity.",
-                  "{}개월째부터는 부하가 이 안의 용량을 넘습니다.", month);
+    return p.i18n("From month {} on, the load exceeds this design's capacity.", month);
   }
   return {};
 }
@@ -128,16 +121,15 @@ std::string load_vs_capacity_text(const PurchaseReportFormatter& p, const Candid
   };
   if (at_end->load_per_s == at_start->load_per_s) {
     if (at_end->load_per_s < at_end->capacity_per_s) return {};
-    return p.i18n("The load is {}; capacity is {}.", "부하는 {}, 용량은 {}입니다.",
-                  load(at_end->load_per_s), load(at_end->capacity_per_s));
+    return p.i18n("The load is {}; capacity is {}.", load(at_end->load_per_s),
+                  load(at_end->capacity_per_s));
   }
-  return p.i18n("The load grows from {} to {}; capacity is {}.",
-                "부하는 {}에서 {}까지 늘고, 용량은 {}입니다.", load(at_start->load_per_s),
+  return p.i18n("The load grows from {} to {}; capacity is {}.", load(at_start->load_per_s),
                 load(at_end->load_per_s), load(at_end->capacity_per_s));
 }
 
 ReportSection causes_section(const PurchaseReportFormatter& p, Detail detail) {
-  ReportSection section{p.i18n("Causes of downtime", "중단 원인")};
+  ReportSection section{p.i18n("Causes of downtime")};
   const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   const AttributedDowntime attributed = attributed_downtime(p);
   const Estimate& downtime_s = attributed.per_year_s;
@@ -146,10 +138,9 @@ ReportSection causes_section(const PurchaseReportFormatter& p, Detail detail) {
     const Estimate cause_downtime_s{cause.share.value * downtime_s.value,
                                     cause.share.low * downtime_s.low,
                                     cause.share.high * downtime_s.high};
-    section.paragraphs.push_back(html_tag("b", p.as_sentence_start(escape_html(cause.label))) +
-                                 p.i18n(": {} a year{}.", ": 연간 {}{}.",
-                                        p.rounded_duration_text(cause_downtime_s),
-                                        attributed.note));
+    section.paragraphs.push_back(
+        html_tag("b", p.as_sentence_start(escape_html(cause.label))) +
+        p.i18n(": {} a year{}.", p.rounded_duration_text(cause_downtime_s), attributed.note));
   }
   std::vector<std::string> spofs;
   Estimates estimates = p.best_design()->assessment.estimates;
@@ -158,15 +149,14 @@ ReportSection causes_section(const PurchaseReportFormatter& p, Detail detail) {
     spofs.push_back(p.component_name(name));
   }
   if (!spofs.empty()) {
-    section.paragraphs.push_back(p.i18n("No redundancy for {}.", "이중화되지 않은 구성 요소: {}.",
-                                        p.i18n.join_names(spofs)));
+    section.paragraphs.push_back(p.i18n("No redundancy for {}.", p.i18n.join_names(spofs)));
   }
   return section;
 }
 
 ReportSection improvements_section(const PurchaseReportFormatter& p, Detail detail) {
   const Localiser& i18n = p.i18n;
-  ReportSection section{i18n("What would help most", "가장 효과가 큰 개선")};
+  ReportSection section{i18n("What would help most")};
   const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   if (causes.size() < 2 || !p.is_single_design()) return section;
   const AttributedDowntime attributed = attributed_downtime(p);
@@ -183,15 +173,14 @@ ReportSection improvements_section(const PurchaseReportFormatter& p, Detail deta
     const Estimate remaining_s{(1 - share.value) * downtime_s.value,
                                (1 - share.high) * downtime_s.low,
                                (1 - share.low) * downtime_s.high};
-    std::string text =
-        html_tag("b", i18n("Without {}", "{} 제거", escape_html(label))) +
-        i18n(": down {} a year", ": 연간 중단 {}", p.rounded_duration_text(remaining_s)) +
-        attributed.note;
+    std::string text = html_tag("b", i18n("Without {}", escape_html(label))) +
+                       i18n(": down {} a year", p.rounded_duration_text(remaining_s)) +
+                       attributed.note;
     if (budget_s && p.best_design()->compliance == ObjectiveCompliance::misses &&
         remaining_s.high < *budget_s)
-      text += i18n(", within the limit", ", 허용치 이내");
+      text += i18n(", within the limit");
     if (cost_per_s > 0) {
-      text += i18n(". That cuts losses by {} a year", ". 연간 손실 {} 감소",
+      text += i18n(". That cuts losses by {} a year",
                    p.rounded_money_text({cost_per_s * share.value * downtime_s.value,
                                          cost_per_s * share.low * downtime_s.low,
                                          cost_per_s * share.high * downtime_s.high}));
@@ -199,8 +188,7 @@ ReportSection improvements_section(const PurchaseReportFormatter& p, Detail deta
     section.paragraphs.push_back(text + ".");
   }
   if (!section.paragraphs.empty()) {
-    section.paragraphs.front() +=
-        i18n(" The cost of this is not included.", " 드는 비용은 비교하지 않았습니다.");
+    section.paragraphs.front() += i18n(" The cost of this is not included.");
   }
   return section;
 }
@@ -217,15 +205,13 @@ ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
       s.degraded_per_year_s->value > 0 && !downtime_includes_degraded_time(p, s)) {
     sentences.push_back(
         p.i18n("Some requests also fail for {} a year, which does not count as downtime.",
-               "그 밖에 연간 {} 동안 일부 요청이 실패하지만, 중단으로 세지 않았습니다.",
                p.rounded_duration_text(*s.degraded_per_year_s)));
   }
   if (may_underestimate_downtime(s)) {
-    sentences.push_back(p.i18n("Rare, long outages may be missing from these results.",
-                               "드물고 긴 중단은 이 수치에서 빠졌을 수 있습니다."));
+    sentences.push_back(p.i18n("Rare, long outages may be missing from these results."));
   }
   std::erase(sentences, "");
-  ReportSection section{p.i18n("How bad can it get?", "남는 위험"), {join(sentences, " ")}};
+  ReportSection section{p.i18n("How bad can it get?"), {join(sentences, " ")}};
   append(section.paragraphs, data_loss_paragraphs(p));
   section.paragraphs.push_back(worst_year_text(p));
   section.paragraphs.push_back(overload_start_month_text(p));

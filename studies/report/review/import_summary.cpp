@@ -23,12 +23,7 @@ std::string import_summary_markdown(const ImportSummary& summary, Language langu
 }
 
 Json import_summary_json(const ImportSummary& summary) {
-  const auto in_english = [](const std::vector<BilingualText>& items) {
-    Json list = Json::array();
-    for (const BilingualText& item : items) list.push_back(item.english);
-    return list;
-  };
-  return {{"read", summary.read.english},
+  return {{"read", summary.read.english()},
           {"assumed", in_english(summary.assumed)},
           {"not_read", in_english(summary.not_read)}};
 }

@@ -25,13 +25,13 @@ Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) 
   const CandidateChange& change = reviewed.change;
   Json json = {{"id", change.id},
                {"verdict", kChangeVerdictNames.at(static_cast<std::size_t>(reviewed.verdict))},
-               {"title", change.title.english},
-               {"finding", change.finding.english},
-               {"write", change.edit.english}};
+               {"title", change.title.english()},
+               {"finding", change.finding.english()},
+               {"write", change.edit.english()}};
   // The text quotes the default inputs, which `--set` may have replaced.
   if (!change.rests_on.empty() && review.options.what_if.assignments.empty())
-    json["rests_on"] = change.rests_on.english;
-  if (!change.not_counted.empty()) json["not_counted"] = change.not_counted.english;
+    json["rests_on"] = change.rests_on.english();
+  if (!change.not_counted.empty()) json["not_counted"] = change.not_counted.english();
   if (!reviewed.prerequisites.empty()) {
     json["follows"] = change.follows;
     json["includes_prerequisites"] = reviewed.includes_prerequisites;
@@ -99,8 +99,7 @@ std::string review_json(const Review& review, const ImportResult& imported,
   for (const ReviewedChange& change : review.changes)
     json["changes"].push_back(reviewed_change_json(change, review));
   json["remains"] = Json::array();
-  for (const BilingualText& risk : imported.remaining_risks)
-    json["remains"].push_back(risk.english);
+  for (const Message& risk : imported.remaining_risks) json["remains"].push_back(risk.english());
   return json.dump(2) + "\n";
 }
 

@@ -49,27 +49,26 @@ class ReviewWriter {
 
   ReviewText write() const {
     ReviewText text{.headline = headline(),
-                    .saves_heading = i18n_("saves", "절감"),
-                    .where_heading = i18n_("where", "위치"),
+                    .saves_heading = i18n_("saves"),
+                    .where_heading = i18n_("where"),
                     .interval_label = interval_label()};
     if (review_.entries.empty()) return text;
     for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
       text.advice.push_back(advice(*change));
     add_notes_on_other_changes(text.notes);
-    for (const BilingualText& risk : imported_.remaining_risks)
-      text.notes.push_back({i18n_("Remains", "남은 위험"), i18n_(risk)});
+    for (const Message& risk : imported_.remaining_risks)
+      text.notes.push_back({i18n_("Remains"), i18n_(risk)});
     if (!review_.options.what_if.assignments.empty() && !review_.changes.empty()) {
       text.notes.push_back(
-          {i18n_("Caution", "주의"),
-           i18n_("`--set` overrides a change that alters the same value, which then saves less",
-                 "`--set`과 같은 값을 바꾸는 변경은 그만큼 효과가 작게 나옵니다")});
+          {i18n_("Caution"),
+           i18n_("`--set` overrides a change that alters the same value, which then saves less")});
     }
     if (!review_.is_complete) {
-      text.notes.push_back({i18n_("Stopped", "중지됨"),
-                            i18n_("The figures are rough, and two changes may have the same effect",
-                                  "수치가 정밀하지 않으며, 두 변경의 효과가 겹칠 수 있습니다")});
+      text.notes.push_back(
+          {i18n_("Stopped"),
+           i18n_("The figures are rough, and two changes may have the same effect")});
     }
-    text.notes.push_back({i18n_("Figures", "수치"), explanation()});
+    text.notes.push_back({i18n_("Figures"), explanation()});
     return text;
   }
 
@@ -83,8 +82,8 @@ class ReviewWriter {
   }
 
   std::string minutes(double seconds) const {
-    if (seconds < 60.0) return i18n_("under 1 min", "1분 미만");
-    return i18n_("{} min", "{}분",
+    if (seconds < 60.0) return i18n_("under 1 min");
+    return i18n_("{} min",
                  format_integer(static_cast<std::uint64_t>(std::llround(seconds / 60.0))));
   }
 
@@ -97,44 +96,38 @@ class ReviewWriter {
                                            ? fmt::format("{:.1f}", amount)
                                            : format_integer(static_cast<std::uint64_t>(amount)));
     };
-    return i18n_("{} to {} min", "{}~{}분", limit(std::floor(e.low / 60.0 * scale)),
+    return i18n_("{} to {} min", limit(std::floor(e.low / 60.0 * scale)),
                  limit(std::ceil(e.high / 60.0 * scale)));
   }
 
   std::string interval_label() const {
-    return i18n_("{} CI", "{} 신뢰 구간", i18n_.exact_percent(review_.options.confidence));
+    return i18n_("{} CI", i18n_.exact_percent(review_.options.confidence));
   }
 
   std::string headline() const {
-    if (review_.entries.empty())
-      return i18n_("Stopped before anything was measured", "측정하기 전에 중지되었습니다");
+    if (review_.entries.empty()) return i18n_("Stopped before anything was measured");
     std::string text;
     for (const ReviewedEntry& entry : first_n(review_.entries, kMaxEntriesInSentence)) {
       const std::string failed = minutes(entry.failed_s.value);
-      text += text.empty() ? i18n_("{} fails requests for {} a year", "{}의 요청 실패는 연간 {}",
-                                   entry.name, failed)
-                           : i18n_(", {} for {}", ", {}의 요청 실패는 {}", entry.name, failed);
+      text += text.empty() ? i18n_("{} fails requests for {} a year", entry.name, failed)
+                           : i18n_(", {} for {}", entry.name, failed);
     }
     if (review_.entries.size() > kMaxEntriesInSentence) {
-      text += i18n_(" (the worst {} of {} entries)", "(진입점 {1}개 중 가장 나쁜 {0}개)",
-                    kMaxEntriesInSentence, review_.entries.size());
+      text += i18n_(" (the worst {} of {} entries)", kMaxEntriesInSentence, review_.entries.size());
     }
     const std::string outcome = headline_outcome();
-    return outcome.empty() ? text : i18n_("{}; {}", "{}. {}", text, outcome);
+    return outcome.empty() ? text : i18n_.in_context("sentences")("{}; {}", text, outcome);
   }
 
   std::string headline_outcome() const {
     if (!review_.is_complete) return {};
     const std::size_t count = changes_with(ChangeVerdict::advised).size();
-    if (review_.changes.empty())
-      return i18n_("nines has no change to suggest", "제안할 변경이 없습니다");
+    if (review_.changes.empty()) return i18n_("nines has no change to suggest");
     if (count == 0) {
       const bool is_certain = changes_with(ChangeVerdict::unclear).empty() &&
                               changes_with(ChangeVerdict::not_measured).empty();
-      return is_certain
-                 ? i18n_("no change that nines tried is worth making",
-                         "시험한 변경 중에 할 만한 것이 없습니다")
-                 : i18n_("no change was shown to be worth making", "효과가 확인된 변경이 없습니다");
+      return is_certain ? i18n_("no change that nines tried is worth making")
+                        : i18n_("no change was shown to be worth making");
     }
     std::vector<std::string> figures;
     for (const ReviewedEntry& entry : first_n(review_.entries, kMaxEntriesInSentence))
@@ -142,8 +135,7 @@ class ReviewWriter {
     constexpr std::array<const char*, kMaxAdvisedChanges> kChanges{
         "this change", "these two changes", "these three changes", "these four changes",
         "these five changes"};
-    return i18n_("with {0}, {2}", "아래 {1}가지를 바꾸면 {2}", kChanges.at(count - 1), count,
-                 i18n_.join_names(figures));
+    return i18n_("with {0}, {2}", kChanges.at(count - 1), count, i18n_.join_names(figures));
   }
 
   std::string place(const ConfigLocation& location) const {
@@ -157,7 +149,7 @@ class ReviewWriter {
     if (locations.size() == 1) return first;
     if (const std::string last = place(locations.back()); locations.size() == 2)
       return last == first ? first : i18n_.join_names({first, last});
-    return i18n_("{} and {} more", "{} 외 {}곳", first, locations.size() - 1);
+    return i18n_.in_context("places")("{} and {} more", first, locations.size() - 1);
   }
 
   static std::vector<std::string> object_names(const CandidateChange& change) {
@@ -179,28 +171,27 @@ class ReviewWriter {
     const auto add = [&](std::string label, std::string text) {
       if (!text.empty()) advice.details.push_back({std::move(label), std::move(text)});
     };
-    if (review_.entries.size() > 1) add(i18n_("for", "진입점"), beneficiaries(reviewed));
+    if (review_.entries.size() > 1) add(i18n_("for"), beneficiaries(reviewed));
     for (const CandidateChange& earlier : reviewed.prerequisites) {
       if (reviewed.includes_prerequisites) {
-        add(i18n_("first write", "먼저 작성"),
+        add(i18n_("first write"),
             fmt::format("{} ({})", i18n_(earlier.edit), where(earlier.locations)));
       } else {
-        add(i18n_("on top of", "선행 변경"), i18n_(earlier.title));
+        add(i18n_("on top of"), i18n_(earlier.title));
       }
     }
-    add(i18n_("write", "작성"), i18n_(change.edit));
+    add(i18n_("write"), i18n_(change.edit));
     if (const std::vector<std::string> names = object_names(change); names.size() > 1)
-      add(i18n_("in", "대상"), i18n_.join_names(names, kMaxObjectsOfAdvice));
-    add(i18n_("rests on", "근거"), basis(change));
-    add(i18n_("not counted", "미반영"), i18n_(change.not_counted));
+      add(i18n_("in"), i18n_.join_names(names, kMaxObjectsOfAdvice));
+    add(i18n_("rests on"), basis(change));
+    add(i18n_("not counted"), i18n_(change.not_counted));
     return advice;
   }
 
   std::string basis(const CandidateChange& change) const {
     if (change.rests_on.empty() || review_.options.what_if.assignments.empty())
       return i18n_(change.rests_on);
-    return i18n_("inputs that `--set` may have changed. Without it, {}",
-                 "`--set`으로 바뀌었을 수 있는 입력. 바꾸기 전에는 {}", i18n_(change.rests_on));
+    return i18n_("inputs that `--set` may have changed. Without it, {}", i18n_(change.rests_on));
   }
 
   /// Says whose minutes a change saves, and which other entries gain or lose a minute or more.
@@ -219,11 +210,11 @@ class ReviewWriter {
     for (const std::size_t entry : others) {
       const double saved_s = change.saved_s[entry].value;
       const std::string& name = review_.entries[entry].name;
-      parts.push_back(saved_s > 0 ? i18n_("{} gains {}", "{} {} 절감", name, minutes(saved_s))
-                                  : i18n_("{} loses {}", "{} {} 증가", name, minutes(-saved_s)));
+      parts.push_back(saved_s > 0 ? i18n_("{} gains {}", name, minutes(saved_s))
+                                  : i18n_("{} loses {}", name, minutes(-saved_s)));
     }
     const ReviewedEntry& own = review_.entries[change.main_entry];
-    return i18n_("{}, of its {}", "{}(현재 {})", own.name, minutes(own.failed_s.value)) +
+    return i18n_("{}, of its {}", own.name, minutes(own.failed_s.value)) +
            (parts.empty() ? "" : "; " + i18n_.join_names(parts, kMaxEntriesInSentence));
   }
 
@@ -232,34 +223,32 @@ class ReviewWriter {
   std::string title_with_objects(const CandidateChange& change) const {
     const auto fits_title = [&](const ReviewedChange& other) {
       return other.change.title == change.title ||
-             other.change.edit.english.find(change.title.english) != std::string::npos;
+             other.change.edit.english().find(change.title.english()) != std::string::npos;
     };
     const std::vector<std::string> names = object_names(change);
     const std::string objects = i18n_.join_names(names, 1);
     const bool is_brief = names.size() <= 2 && objects.size() <= kMaxLengthOfObjectsInTitle;
     const bool is_ambiguous = std::ranges::count_if(review_.changes, fits_title) > 1;
     if (names.empty() || !(is_brief || is_ambiguous)) return i18n_(change.title);
-    return i18n_("{} ({})", "{}({})", i18n_(change.title), objects);
+    return i18n_("{} ({})", i18n_(change.title), objects);
   }
 
   /// Says what a change that is not advised would do.
   std::string effect(const ReviewedChange& change) const {
     if (change.verdict == ChangeVerdict::not_measured) {
-      return change.error.empty() ? i18n_("stopped", "중지됨")
-                                  : i18n_("the changed topology is invalid ({})",
-                                          "변경한 토폴로지가 올바르지 않음({})", change.error);
+      return change.error.empty() ? i18n_("stopped")
+                                  : i18n_("the changed topology is invalid ({})", change.error);
     }
     const Estimate& saved_s = change.saved_s[change.main_entry];
     if (change.verdict == ChangeVerdict::little_gain && saved_s.low <= 0) {
-      return saved_s.high < 0 ? i18n_("none, even a slight loss", "효과 없이 약간 악화")
-                              : i18n_("none measurable", "측정되는 효과 없음");
+      return saved_s.high < 0 ? i18n_("none, even a slight loss") : i18n_("none measurable");
     }
     std::string amount = change.verdict == ChangeVerdict::unclear ? interval(saved_s)
                          : change.verdict == ChangeVerdict::worse
-                             ? i18n_("{} more", "{} 증가", minutes(-saved_s.value))
+                             ? i18n_("{} more", minutes(-saved_s.value))
                              : minutes(saved_s.value);
     if (review_.entries.size() == 1) return amount;
-    return i18n_("{} for {}", "{}({})", amount, review_.entries[change.main_entry].name);
+    return i18n_("{} for {}", amount, review_.entries[change.main_entry].name);
   }
 
   void add_notes_on_other_changes(std::vector<ReviewLine>& notes) const {
@@ -270,43 +259,33 @@ class ReviewWriter {
         return fmt::format("{}: {}", title_with_objects(change->change), effect(*change));
       });
       if (changes.size() > kMaxChangesInNote)
-        text += i18n_("; and {} more", "; 외 {}가지", changes.size() - kMaxChangesInNote);
+        text += i18n_("; and {} more", changes.size() - kMaxChangesInNote);
       notes.push_back({std::move(label), comment.empty() ? text : text + ". " + comment});
     };
-    add(ChangeVerdict::over_limit, i18n_("Also", "그 밖에"),
-        i18n_("Review again after the changes above", "위의 변경 후에 다시 검토하세요"));
-    add(ChangeVerdict::overlaps, i18n_("Not needed", "불필요"),
-        i18n_("That is if made alone; after the changes above, it saves little",
-              "단독으로 적용할 때의 효과이며, 위의 변경 후에는 효과가 작습니다"));
-    add(ChangeVerdict::little_gain, i18n_("Little gain", "효과 작음"), "");
-    add(ChangeVerdict::unclear, i18n_("Unclear", "불확실"),
-        i18n_("The runs cannot tell this from no gain", "효과가 없는 경우와 구별되지 않습니다"));
-    add(ChangeVerdict::worse, i18n_("Worse", "악화"), "");
-    add(ChangeVerdict::not_measured, i18n_("Not measured", "측정 안 됨"), "");
+    add(ChangeVerdict::over_limit, i18n_("Also"), i18n_("Review again after the changes above"));
+    add(ChangeVerdict::overlaps, i18n_("Not needed"),
+        i18n_("That is if made alone; after the changes above, it saves little"));
+    add(ChangeVerdict::little_gain, i18n_("Little gain"), "");
+    add(ChangeVerdict::unclear, i18n_("Unclear"), i18n_("The runs cannot tell this from no gain"));
+    add(ChangeVerdict::worse, i18n_("Worse"), "");
+    add(ChangeVerdict::not_measured, i18n_("Not measured"), "");
   }
 
   std::string explanation() const {
     const ReviewedEntry& worst = review_.entries.front();
     std::string intervals = interval(worst.failed_s);
     if (worst.failed_with_changes_s) {
-      intervals = i18n_("{} now, {} after", "현재 {}, 변경 후 {}", intervals,
-                        interval(*worst.failed_with_changes_s));
+      intervals = i18n_("{} now, {} after", intervals, interval(*worst.failed_with_changes_s));
     }
     if (review_.entries.size() > 1) intervals = fmt::format("{} {}", worst.name, intervals);
     const bool has_several_savings = changes_with(ChangeVerdict::advised).size() > 1;
     return i18n_(
         "Minutes are the share of failed requests times a year ({}: {}; simulation error only).{} "
         "Failure rates are nines' defaults{}, not measured on your system",
-        "분은 실패한 요청의 비율에 1년을 곱한 값입니다({}: {}, 시뮬레이션 오차만 반영).{} "
-        "고장률은 실제 시스템에서 측정한 값이 아니라 nines의 기본값입니다{}",
         interval_label(), intervals,
-        has_several_savings
-            ? i18n_(" Each saving is that of one change, so they need not add up.",
-                    " 절감량은 변경마다 따로 측정하므로 합이 맞지 않을 수 있습니다.")
-            : "",
-        review_.options.what_if.assignments.empty()
-            ? ""
-            : i18n_(" unless `--set` changed them", "(`--set`으로 바꾼 값 제외)"));
+        has_several_savings ? i18n_(" Each saving is that of one change, so they need not add up.")
+                            : "",
+        review_.options.what_if.assignments.empty() ? "" : i18n_(" unless `--set` changed them"));
   }
 
   const Review& review_;

@@ -5,8 +5,6 @@
 #include <cmath>
 #include <limits>
 
-#include <fmt/format.h>
-
 #include "engine/base/json.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/measures.hpp"
@@ -136,7 +134,7 @@ Json service_json(const Estimates& estimates, std::size_t service) {
   if (!s.single_failures) return json;
   json["single_points"] = Json::array();
   for (const SimulatedSpof& point : s.single_failures->spofs)
-    json["single_points"].push_back({{"component", point.name}, {"why", point.reason}});
+    json["single_points"].push_back({{"component", point.name}, {"why", point.reason.english()}});
   add_transient_outages_json(json, *s.single_failures);
   return json;
 }

@@ -69,12 +69,10 @@ std::string run_summary_html(const PurchaseReportFormatter& p, const RunReportCo
       fmt::format("{}: {} ({})", escape_html(summary.topology_name),
                   escape_html(summary.modelled_events_text), escape_html(summary.run_count_text));
   if (content.report.outcome.stop_reason == StopReason::interrupt) {
-    scope += " " + html_tag("span",
-                            p.i18n("Incomplete: the simulation was stopped early.",
-                                   "미완료: 시뮬레이션이 도중에 정지되었습니다."),
-                            "miss");
+    scope +=
+        " " + html_tag("span", p.i18n("Incomplete: the simulation was stopped early."), "miss");
   }
-  return html_tag("h2", p.i18n("Summary", "요약")) + html_tag("p", scope, "note") +
+  return html_tag("h2", p.i18n("Summary")) + html_tag("p", scope, "note") +
          purchase::table_html({}, rows);
 }
 
@@ -90,7 +88,7 @@ std::string service_row_html(const PurchaseReportFormatter& p, const Estimates& 
   const auto duration = [&](double seconds) { return p.exact_duration(std::max(0.0, seconds)); };
   const auto nines_text = [](double value) { return escape_html(format_nines(value)); };
   const auto number = [](double value) { return escape_html(format_number(value)); };
-  std::vector<std::string> cells{std::isinf(s.nines.low) ? i18n("never down", "중단 없음")
+  std::vector<std::string> cells{std::isinf(s.nines.low) ? i18n("never down")
                                  : s.no_downtime_seen
                                      ? fmt::format("≥ {:.2f}", std::min(kMaxNines, s.nines.low))
                                      : purchase::estimate_html(i18n, s.nines, nines_text),
@@ -116,18 +114,16 @@ std::string service_results_html(const PurchaseReportFormatter& p, const RunRepo
   const RateReportingPeriod& basis = report.estimates.rate_basis;
   const Estimates estimates = scale_to_period(report.estimates, basis.period_years());
   const auto per_period = [&](const std::string& text) {
-    return basis.is_per_run ? i18n("{} a run", "실행당 {}", text)
-                            : i18n("{} a year", "연간 {}", text);
+    return basis.is_per_run ? i18n("{} a run", text) : i18n("{} a year", text);
   };
-  std::vector<std::string> headers{i18n("Service", "서비스"), i18n("Nines", "나인"),
-                                   per_period(i18n("Downtime", "중단 시간")),
-                                   per_period(i18n("Outages", "장애 횟수"))};
+  std::vector<std::string> headers{i18n("Service"), i18n("Nines"), per_period(i18n("Downtime")),
+                                   per_period(i18n.in_context("heading")("Outages"))};
   const bool shows_failed_requests = has_failed_requests_column(estimates);
   if (shows_failed_requests) {
-    headers.push_back(
-        per_period(i18n("Failed requests, as downtime", "실패한 요청(중단 시간으로 환산)")));
+    headers.push_back(per_period(i18n("Failed requests, as downtime")));
   }
-  if (total_lost_writes(estimates)) headers.push_back(per_period(i18n("Lost writes", "쓰기 유실")));
+  if (total_lost_writes(estimates))
+    headers.push_back(per_period(i18n.in_context("heading")("Lost writes")));
   std::string rows;
   std::size_t count = 0;
   bool may_be_too_narrow = false;
@@ -137,34 +133,31 @@ std::string service_results_html(const PurchaseReportFormatter& p, const RunRepo
     may_be_too_narrow = may_be_too_narrow || may_underestimate_downtime(s);
   }
   std::string notes = i18n("All hours count. Grey: {} confidence interval (simulation error only).",
-                           "모든 시간 기준. 회색: {} 신뢰 구간(시뮬레이션 오차만 반영).",
                            i18n.exact_percent(report.campaign.confidence));
   if (may_be_too_narrow) {
     notes += i18n(
         " ! The runs may have missed rare, long outages, so the interval may be too "
-        "narrow. Use more runs.",
-        " ! 드물고 긴 장애를 놓쳐 구간이 너무 좁을 수 있습니다. 실행 횟수를 늘리세요.");
+        "narrow. Use more runs.");
   }
   if (count > kMaxServiceRows) {
-    notes += i18n(" Services not shown: {}.", " 표시하지 않은 서비스: {}개.",
-                  format_integer(count - kMaxServiceRows));
+    notes += i18n(" Services not shown: {}.", format_integer(count - kMaxServiceRows));
   }
   if (estimates.costs) {
-    notes += " " + per_period(i18n("Total cost", "총비용")) + ": " +
+    notes += " " + per_period(i18n("Total cost")) + ": " +
              p.exact_money(estimates.costs->total.value) + ".";
   }
-  return html_tag("h2", i18n("Results", "결과")) +
-         purchase::table_html(headers, rows, 1, headers.size()) + html_tag("p", notes, "note");
+  return html_tag("h2", i18n("Results")) + purchase::table_html(headers, rows, 1, headers.size()) +
+         html_tag("p", notes, "note");
 }
 
 std::string diagram_html(const PurchaseReportFormatter& p, const RunReportData& report) {
   const std::string svg =
       topology_svg(report, p.language, reported_service_index(p.purchase, report.estimates));
   if (svg.empty()) return {};
-  return html_tag("div",
-                  html_tag("h2", p.i18n("Where the downtime comes from", "중단 시간이 생기는 곳")) +
-                      html_tag("figure", svg, "wide"),
-                  "whole");
+  return html_tag(
+      "div",
+      html_tag("h2", p.i18n("Where the downtime comes from")) + html_tag("figure", svg, "wide"),
+      "whole");
 }
 
 std::vector<Chart> distribution_charts(const PurchaseReportFormatter& p,
@@ -220,23 +213,19 @@ std::string run_charts_html(const PurchaseReportFormatter& p, const RunReportCon
 std::string run_method_html(const PurchaseReportFormatter& p, const RunReportContent& content) {
   const Localiser& i18n = p.i18n;
   const RunReportData& report = content.report;
-  std::string runs =
-      i18n("{1} runs of {0}", "한 번에 {0}: {1}회", p.period_text(p.purchase.horizon_s),
-           format_integer(report.outcome.summary.runs));
+  std::string runs = i18n("{1} runs of {0}", p.period_text(p.purchase.horizon_s),
+                          format_integer(report.outcome.summary.runs));
   if (const std::uint64_t rare = p.best_service_estimates().rare_event_runs; rare > 0) {
-    runs += i18n(", and {} with rare-event sampling", ", 희귀 사건 표본 추출 {}회",
-                 format_integer(rare));
+    runs += i18n(", and {} with rare-event sampling", format_integer(rare));
   }
   const purchase::MethodRows rows{
-      {i18n("Method", "방법"),
-       report.campaign.steady_state
-           ? i18n("Simulation, starting in the steady state.", "시뮬레이션. 정상 상태에서 시작.")
-           : i18n("Simulation, starting with all components new.",
-                  "시뮬레이션. 모든 구성 요소가 새것인 상태에서 시작.")},
-      {i18n("Runs", "실행"), runs + i18n(". Seed {}.", ". 시드 {}.", report.campaign.seed)},
-      {i18n("Machine", "실행 환경"), html_tag("code", escape_html(describe_this_machine()))}};
+      {i18n("Method"), report.campaign.steady_state
+                           ? i18n("Simulation, starting in the steady state.")
+                           : i18n("Simulation, starting with all components new.")},
+      {i18n("Runs"), runs + i18n(". Seed {}.", report.campaign.seed)},
+      {i18n("Machine"), html_tag("code", escape_html(describe_this_machine()))}};
   return methodology_html(p, rows, content.command) +
-         html_tag("details", html_tag("summary", i18n("Topology file", "토폴로지 파일")) +
+         html_tag("details", html_tag("summary", i18n("Topology file")) +
                                  html_tag("pre", escape_html(content.topology_text)));
 }
 
@@ -253,8 +242,7 @@ std::string run_report_html(const RunReportContent& content) {
         content.summary.is_of_import
             ? p.i18n(
                   "Imported, with default failure rates; the next page says what was assumed "
-                  "and not read.",
-                  "가져온 설정에 기본 고장률을 적용함. 가정과 읽지 않은 내용은 다음 쪽에 있음.")
+                  "and not read.")
             : "";
     first_page = make_first_page(p,
                                  content.has_charts ? purchase::ChartInclusion::with_charts

@@ -9,6 +9,7 @@
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/report/format/localiser.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 
@@ -32,7 +33,7 @@ Json structure_json(const StructuralAnalysis& s) {
   json["single_points"] = Json::array();
   for (const Spof& spof : s.spofs) {
     json["single_points"].push_back(
-        {{"component", element_name(s, spof.basic_event_index)}, {"why", spof.reason}});
+        {{"component", element_name(s, spof.basic_event_index)}, {"why", spof.reason.english()}});
   }
   if (!s.risky_maintenance_windows.empty()) json["during_work"] = Json::array();
   for (const MaintenanceImpact& window : s.risky_maintenance_windows) {
@@ -56,8 +57,8 @@ Json structure_json(const StructuralAnalysis& s) {
     for (const ElementSet& path : s.path_sets->sets) paths.push_back(element_names_json(s, path));
     json["minimal_paths_complete"] = s.path_sets->is_complete;
   }
-  json["not_seen"] = s.outage_causes_outside_analysis;
-  json["no_probability_because"] = s.why_no_probabilities;
+  json["not_seen"] = in_english(s.outage_causes_outside_analysis);
+  json["no_probability_because"] = in_english(s.why_no_probabilities);
   if (!has_probability) return json;
   if (s.is_exact()) {
     json["unavailability"] = {{"value", s.unavailability_low}};
@@ -219,7 +220,8 @@ std::string format_availability(const SpofResult& result, const StructuralAnalys
            style.warning(
                "availability not computed: static analysis cannot account for the following") +
            "\n";
-    for (const std::string& reason : s.why_no_probabilities) out += "    " + reason + "\n";
+    for (const std::string& reason : in_english(s.why_no_probabilities))
+      out += "    " + reason + "\n";
     out += style.faint("    use `nines run` or `nines solve`, which model behaviour over time\n");
   } else if (s.is_exact() && s.unavailability_low == 0.0) {
     out += s.spofs.empty()
@@ -271,7 +273,7 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
           "  {}  {}\n",
           style.bold(
               pad_right(strip_failure_domain_prefix(element_name(s, p.basic_event_index)), width)),
-          style.faint("if it fails, " + p.reason));
+          style.faint("if it fails, " + p.reason.english()));
     }
   }
   const Localiser english(Language::english);
@@ -288,7 +290,8 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
                              ? "not analysed; each of these may also take the service down"
                              : "not analysed in combinations of two or more failures") +
            "\n";
-    for (const std::string& cause : s.outage_causes_outside_analysis) out += "    " + cause + "\n";
+    for (const std::string& cause : in_english(s.outage_causes_outside_analysis))
+      out += "    " + cause + "\n";
   }
   out += format_availability(result, s, style);
   out += format_cut_sets(result, s, style);

@@ -151,7 +151,7 @@ std::vector<std::string> describe_unreached_objects(const std::vector<ConfigChan
 std::string same_topology_sentence(const DesignOrigin& baseline, const DesignOrigin& design) {
   const ImportSummary summary = design.summary.value_or(ImportSummary{});
   std::vector<std::string> not_read;
-  for (const BilingualText& item : summary.not_read) not_read.push_back(item.english);
+  for (const Message& item : summary.not_read) not_read.push_back(item.english());
   return fmt::format(
       "No change to simulate: {} and {} give the same topology.{}",
       markdown_code_span(baseline.name), markdown_code_span(design.name),
@@ -180,15 +180,17 @@ ConfigDifference compare_configurations(const ImportResult& baseline,
   ConfigDifference difference{baseline_topology.input_hash == design_topology.input_hash,
                               find_config_changes(baseline.settings, design.settings)};
   std::set<std::string> not_read_before;
-  for (const BilingualText& item : baseline.summary.not_read) not_read_before.insert(item.english);
-  for (const BilingualText& item : design.summary.not_read) {
-    if (!not_read_before.contains(item.english)) difference.newly_not_read.push_back(item.english);
+  for (const Message& item : baseline.summary.not_read) not_read_before.insert(item.english());
+  for (const Message& item : design.summary.not_read) {
+    if (!not_read_before.contains(item.english()))
+      difference.newly_not_read.push_back(item.english());
   }
   std::set<std::string> known_warnings;
-  for (const Diagnostic& warning : baseline.diagnostics) known_warnings.insert(warning.message);
+  for (const Diagnostic& warning : baseline.diagnostics)
+    known_warnings.insert(warning.message.english());
   for (const Diagnostic& warning : design.diagnostics) {
-    if (known_warnings.insert(warning.message).second)
-      difference.new_warnings.push_back(warning.message);
+    if (known_warnings.insert(warning.message.english()).second)
+      difference.new_warnings.push_back(warning.message.english());
   }
   for (const std::string& name : find_services_that_lost_pods(baseline, design)) {
     difference.dropped.push_back(fmt::format(

@@ -121,7 +121,7 @@ std::string designs_table_html(const HtmlReportContent& content, const std::stri
     if (!design.invalid_reason.empty()) {
       out += fmt::format("<td class=\"t\" colspan=\"{}\">invalid: {}</td></tr>",
                          4 + (has_lost_writes ? 1 : 0) + (has_costs ? 1 : 0),
-                         escape_html(design.invalid_reason));
+                         escape_html(design.invalid_reason.english()));
       continue;
     }
     Estimates subset;  // copy only this service's estimates; there may be thousands of services

@@ -314,7 +314,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
     entry["levels"] = levels.to_json();
     entry["complete"] = design.is_complete;
     entry["runs"] = design.runs;
-    if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason;
+    if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason.english();
     if (!design.other_simulator_versions.empty())
       entry["simulator"] = design.other_simulator_versions;
     entry["stopped_by"] = !design.is_complete || !design.invalid_reason.empty() ? Json(nullptr)
@@ -463,7 +463,7 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
   for (const EstimatedDesign& design : estimates.designs) {
     if (design.invalid_reason.empty()) continue;
     out += fmt::format("Design {} ({}) is invalid: {}\n\n", design.index + 1,
-                       study.design_title(design.index), design.invalid_reason);
+                       study.design_title(design.index), design.invalid_reason.english());
   }
   const bool one_at_a_time = study.sweep == SweepKind::one_at_a_time;
   const bool is_base_valid = estimates.designs.front().invalid_reason.empty();

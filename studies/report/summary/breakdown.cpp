@@ -18,9 +18,8 @@ std::vector<LabelledDowntimeCause> merge_minor_causes(const Localiser& i18n,
       causes, [](const auto& cause) { return heat_level_of_share(cause.share.value) > 0; }));
   const std::size_t kept = std::min(std::max<std::size_t>(1, major_count), max_rows - 1);
   if (causes.size() <= kept + 1) return causes;
-  LabelledDowntimeCause rest{
-      i18n("{} other causes", "기타 원인 {}개", format_integer(causes.size() - kept)),
-      {0.0, 0.0, 0.0}};
+  LabelledDowntimeCause rest{i18n("{} other causes", format_integer(causes.size() - kept)),
+                             {0.0, 0.0, 0.0}};
   for (std::size_t i = kept; i < causes.size(); ++i) add_share_to_sum(rest.share, causes[i].share);
   causes.resize(kept);
   causes.push_back(std::move(rest));
@@ -38,28 +37,24 @@ DowntimeBreakdown downtime_breakdown(const RunReportData& report, Language langu
   DowntimeBreakdown breakdown;
   switch (kind) {
     case Breakdown::causes:
-      breakdown = {i18n("Causes of downtime", "중단 원인"),
-                   i18n("share of the downtime", "중단 시간 비중"), leading_causes(context, s)};
+      breakdown = {i18n("Causes of downtime"), i18n("share of the downtime"),
+                   leading_causes(context, s)};
       if (failed_requests_exceed_downtime(s)) {
-        breakdown.title = i18n("Causes of failed requests", "요청 실패 원인");
-        breakdown.subtitle = i18n("share of the failed requests", "실패한 요청 중 비중");
+        breakdown.title = i18n("Causes of failed requests");
+        breakdown.subtitle = i18n("share of the failed requests");
       }
       break;
     case Breakdown::trigger:
-      breakdown = {i18n("Downtime by trigger", "계기별 중단 시간"),
-                   i18n("the event that started each outage", "각 장애를 일으킨 이벤트"),
+      breakdown = {i18n("Downtime by trigger"), i18n("the event that started each outage"),
                    downtime_by_trigger(context, s)};
       break;
     case Breakdown::category:
-      breakdown = {
-          i18n("Downtime by category", "원인 종류별 중단 시간"),
-          i18n("the kind of event that started each outage", "각 장애를 일으킨 원인의 종류"),
-          downtime_by_category(context, s)};
+      breakdown = {i18n("Downtime by category"), i18n("the kind of event that started each outage"),
+                   downtime_by_category(context, s)};
       break;
     case Breakdown::incident_phase:
-      breakdown = {i18n("Downtime by incident phase", "대응 단계별 중단 시간"),
-                   i18n("from failure to completed repair", "고장부터 수리가 끝날 때까지"),
-                   {}};
+      breakdown = {
+          i18n("Downtime by incident phase"), i18n("from failure to completed repair"), {}};
       for (const IncidentPhaseShare& phase : s.downtime_by_crew_phase)
         breakdown.shares.push_back({incident_phase_text(i18n, phase.phase), phase.share});
       return breakdown;

@@ -106,7 +106,7 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
   // The reader of an import did not write its maintenance, and needs to be told which it is.
   const std::vector<PlannedWork>& work = context.report.topology.planned_work;
   if (kind == BuiltInCategory::maintenance && context.is_import() && work.size() == 1) {
-    return context.i18n("{} ({})", "{}({})", label, work.front().name);
+    return context.i18n("{} ({})", label, work.front().name);
   }
   if (kind != BuiltInCategory::load) return label;
   const auto load_share = std::ranges::find(service.downtime_by_category, category.name,
@@ -114,7 +114,7 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
   const bool load_is_incidental = !context.leads_with_requests(service) &&
                                   load_share != service.downtime_by_category.end() &&
                                   !load_caused_real_overload(service, *load_share);
-  return load_is_incidental ? context.i18n("failures", "고장") : label;
+  return load_is_incidental ? context.i18n("failures") : label;
 }
 
 enum class TriggerDetail : unsigned char {
@@ -141,14 +141,13 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string word = failure_mode_word(i18n, cause.category.name);
     const std::string mode = !category_text.empty()                  ? category_text
                              : !is_component_failure || !is_one_word ? word
-                             : cause.category.name == "provider"
-                                 ? i18n("{} outages", "{} 장애", word)
-                                 : i18n("{} failures", "{} 고장", word);
+                             : cause.category.name == "provider"     ? i18n("{} outages", word)
+                                                                     : i18n("{} failures", word);
     const bool names_work = detail == TriggerDetail::component && !category_text.empty() &&
                             trigger.kind == Cause::Kind::maintenance;
     const auto label_for = [&](const std::string& subject) {
-      if (names_work) return i18n("{} ({})", "{}({})", mode, trigger.subject);
-      return is_component_failure ? i18n("{} ({})", "{}({})", mode, subject) : mode;
+      if (names_work) return i18n("{} ({})", mode, trigger.subject);
+      return is_component_failure ? i18n("{} ({})", mode, subject) : mode;
     };
     by_component.add(label_for(display_name_of(context.report.topology, component)),
                      label_for(similar.family_label(component)), cause.share);
@@ -204,7 +203,7 @@ std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& conte
     const auto own = own_shares.find(only_failed_component(set.causes));
     if (own != own_shares.end() && own->second < 0.9 * set.share.value) {
       const auto restart_of = [&](const std::string& name) {
-        return context.i18n("{} restart", "{} 재시작", name);
+        return context.i18n("{} restart", name);
       };
       shares.add(restart_of(display_name_of(topology, own->first)),
                  restart_of(similar.family_label(own->first)),
@@ -241,20 +240,19 @@ std::string describe_single_cause(const Topology& topology, const Localiser& i18
     case Cause::Kind::phase:
       return describe_phase(topology, i18n, cause);
     case Cause::Kind::load_only:
-      return i18n("overload", "과부하");
+      return i18n("overload");
     case Cause::Kind::misplaced_role:
-      return i18n("active member unreachable, with no failover", "옮겨지지 않는 역할");
+      return i18n("active member unreachable, with no failover");
     case Cause::Kind::no_host:
       return std::ranges::any_of(topology.components, has_required_rule)
-                 ? i18n("waiting for a host (room, placement rules)",
-                        "호스트 대기(용량, 배치 규칙)")
-                 : i18n("waiting for a host with free capacity", "여유 있는 호스트 대기");
+                 ? i18n("waiting for a host (room, placement rules)")
+                 : i18n("waiting for a host with free capacity");
     case Cause::Kind::no_members:
-      return i18n("waiting for new members", "새 구성원 대기");
+      return i18n("waiting for new members");
     case Cause::Kind::other_cut_sets:
-      return i18n("other combinations of failures", "여러 고장의 겹침");
+      return i18n("other combinations of failures");
     default:
-      return i18n("{} failure", "{} 고장", display_name_of(topology, cause.subject));
+      return i18n("{} failure", display_name_of(topology, cause.subject));
   }
 }
 
@@ -270,14 +268,14 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
                              const std::vector<Cause>& causes) {
   if (causes.size() == 1) return describe_single_cause(topology, i18n, causes.front());
   if (const TopologyGroup* const resyncing = group_failed_during_resync(topology, causes))
-    return i18n("{} failure during a resync", "재동기화 중 {} 고장", readable_name(*resyncing));
+    return i18n("{} failure during a resync", readable_name(*resyncing));
   const TopologyGroup* const group = smallest_group_with(topology, causes);
   if (group != nullptr && causes.size() > 2 && causes.size() == group->members.size()) {
-    return i18n("all {} down together", "{} 모두 동시 고장",
+    return i18n("all {} down together",
                 counted_members_text(i18n, causes.size(), readable_name(*group)));
   }
   if (group != nullptr && group->members.size() > 2) {
-    return i18n("any {0} of the {1} down together", "{1} 중 {0}개 동시 고장", causes.size(),
+    return i18n("any {0} of the {1} down together", causes.size(),
                 counted_members_text(i18n, group->members.size(), readable_name(*group)));
   }
   std::vector<std::string> plain_names;
@@ -285,7 +283,7 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
     plain_names.push_back(cause.subject.empty() ? key_of(cause)
                                                 : display_name_of(topology, cause.subject));
   }
-  return i18n("{} down together", "{} 동시 고장", i18n.join_names(plain_names));
+  return i18n("{} down together", i18n.join_names(plain_names));
 }
 
 std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context,
@@ -293,7 +291,7 @@ std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context
   double non_failure_share = 0.0;
   for (const CategoryShare& category : service.downtime_by_category) {
     const std::string label = cause_category_label(context, service, category.category);
-    if (!label.empty() && label != context.i18n("failures", "고장"))
+    if (!label.empty() && label != context.i18n("failures"))
       non_failure_share += category.share.value;
   }
   if (non_failure_share < 0.1) {
@@ -339,10 +337,9 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
   const bool is_brief = context.top_level_services.size() > 1;
   const std::string& first = sorted.front().label;
   const std::string first_share = i18n.rounded_percent(sorted.front().share.value);
-  std::string text =
-      context.leads_with_requests(service)
-          ? i18n("{} {} of failed requests", "{} 실패한 요청의 {}", first, first_share)
-          : first + " " + first_share;
+  std::string text = context.leads_with_requests(service)
+                         ? i18n("{} {} of failed requests", first, first_share)
+                         : first + " " + first_share;
   double unexplained = 1.0 - sorted.front().share.value;
   for (const LabelledDowntimeCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
     const std::string item = cause.label + " " + i18n.rounded_percent(cause.share.value);
@@ -356,7 +353,7 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
     unexplained -= cause.share.value;
   }
   return unexplained >= 0.02 && !is_brief
-             ? text + i18n(", other {}", ", 기타 {}", i18n.rounded_percent(unexplained))
+             ? text + i18n(", other {}", i18n.rounded_percent(unexplained))
              : text;
 }
 

@@ -23,29 +23,24 @@ std::string nines_text(double unavailability) {
 std::string percent_and_nines_text(const Localiser& i18n, double failed) {
   if (is_negligible_unavailability(failed)) {
     return i18n(
-        "above nine nines: the modelled causes are negligible, and unmodelled ones will dominate",
-        "9 나인 초과: 모델에 넣은 원인은 무시할 만하며, 모델에 없는 원인이 좌우합니다");
+        "above nine nines: the modelled causes are negligible, and unmodelled ones will dominate");
   }
-  return i18n("{} % ({} nines)", "{}%({} 나인)", format_availability_digits(failed),
-              nines_text(failed));
+  return i18n("{} % ({} nines)", format_availability_digits(failed), nines_text(failed));
 }
 
 std::string duration_precision_text(const SummaryContext& context, const Estimate& duration_s) {
   const Localiser& i18n = context.i18n;
-  if (is_same_in_every_run(duration_s))
-    return i18n(" (about the same in every run)", "(모든 실행에서 거의 같음)");
-  return i18n(" ({} CI {})", "({} 신뢰 구간 {})",
-              i18n.exact_percent(context.report.campaign.confidence),
+  if (is_same_in_every_run(duration_s)) return i18n(" (about the same in every run)");
+  return i18n(" ({} CI {})", i18n.exact_percent(context.report.campaign.confidence),
               i18n.duration_range(duration_s.low, duration_s.high));
 }
 
 std::string availability_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  if (cannot_go_down(s)) return i18n("100 %", "100%");
+  if (cannot_go_down(s)) return i18n("100 %");
   if (!s.no_downtime_seen) return percent_and_nines_text(i18n, s.unavailability.value);
   const std::string bound = percent_and_nines_text(i18n, s.unavailability.high);
-  return is_availability_above_nine_nines(s) ? bound
-                                             : i18n("probably above {}", "{} 이상으로 추정", bound);
+  return is_availability_above_nine_nines(s) ? bound : i18n("probably above {}", bound);
 }
 
 /// Describes the 90 % range due to input uncertainty, widened to cover the confidence interval: of
@@ -66,10 +61,9 @@ std::string input_uncertainty_summary(const SummaryContext& context, const Servi
   const std::string nines = is_negligible_unavailability(low) ? "≥ " + nines_text(high)
                             : nines_text(low) == nines_text(high)
                                 ? nines_text(low)
-                                : i18n("{} to {}", "{}~{}", nines_text(high), nines_text(low));
+                                : i18n("{} to {}", nines_text(high), nines_text(low));
   return i18n(
       "with input uncertainty: {}, {} nines (90 % range)",
-      "입력값의 불확실성 반영: {}, {} 나인(90% 범위)",
       context.with_per_year_or_run_suffix(i18n.duration_range(low * period_s, high * period_s)),
       nines);
 }
@@ -79,27 +73,22 @@ std::string outage_count_text(const SummaryContext& context, const ServiceEstima
   const double count = s.outages_per_year.value;
   if (!(count > 0)) return {};
   const std::string amount = format_two_significant_digits(count);
-  if (count >= 0.95)
-    return i18n(", in {} outage{}", ", 장애 {0}회", amount, amount == "1" ? "" : "s");
+  if (count >= 0.95) return i18n(", in {} outage{}", amount, amount == "1" ? "" : "s");
   return context.estimates.rate_basis.is_per_run
-             ? i18n("; one outage in {} runs", "; 실행 {}회에 장애 1회",
-                    format_two_significant_digits(1.0 / count))
-             : i18n("; one outage in {} years", "; {}년에 장애 1회",
-                    format_two_significant_digits(1.0 / count));
+             ? i18n("; one outage in {} runs", format_two_significant_digits(1.0 / count))
+             : i18n("; one outage in {} years", format_two_significant_digits(1.0 / count));
 }
 
 /// Describes the mean downtime with its confidence interval, and the number of outages.
 std::string downtime_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  if (is_availability_above_nine_nines(s))
-    return i18n("negligible in this model", "이 모델에서는 무시할 만함");
+  if (is_availability_above_nine_nines(s)) return i18n("negligible in this model");
   if (cannot_go_down(s)) {
-    return i18n("none: nothing in this model can take the whole service down",
-                "없음: 이 모델에는 서비스 전체를 중단시키는 원인이 없습니다");
+    return i18n("none: nothing in this model can take the whole service down");
   }
   const Estimate& downtime = s.downtime_per_year_s;
   if (s.no_downtime_seen) {
-    return i18n("no outage in any run; probably less than {}", "관측되지 않음. {} 미만으로 추정",
+    return i18n("no outage in any run; probably less than {}",
                 context.with_per_year_or_run_suffix(i18n.rough_duration(downtime.high)));
   }
   return context.with_per_year_or_run_suffix(mean_downtime_text(i18n, downtime)) +
@@ -112,9 +101,9 @@ std::string partial_outages_note(const SummaryContext& context, const ServiceEst
   const double degraded_s = s.degraded_per_year_s.value_or(Estimate{}).value;
   if (!failed_requests_exceed_downtime(s) || !(degraded_s > 0)) return {};
   const double share = degraded_s / (context.estimates.rate_basis.period_years() * kYear_s);
-  return i18n("; partial outages {}", "; 부분 장애 {}",
+  return i18n("; partial outages {}",
               share < 0.05 ? context.with_per_year_or_run_suffix(i18n.rough_duration(degraded_s))
-                           : i18n("{} of the time", "전체 시간의 {}", i18n.rounded_percent(share)));
+                           : i18n("{} of the time", i18n.rounded_percent(share)));
 }
 
 /// Describes the share of requests that fail, and the downtime that would fail as many.
@@ -124,11 +113,9 @@ std::string requests_summary(const SummaryContext& context, const ServiceEstimat
   if (is_negligible_unavailability(failed)) return percent_and_nines_text(i18n, failed);
   const Estimate time_s =
       scaled(failed_request_time_per_year_s(s), context.estimates.rate_basis.period_years());
-  const std::string downtime =
-      i18n("{} of downtime", "{} 중단에 해당", mean_downtime_text(i18n, time_s));
-  return i18n("{} % fail, {} nines: like {}", "{}% 실패({} 나인), {}",
-              format_percent_digits(failed, failed), nines_text(failed),
-              context.with_per_year_or_run_suffix(downtime)) +
+  const std::string downtime = i18n("{} of downtime", mean_downtime_text(i18n, time_s));
+  return i18n("{} % fail, {} nines: like {}", format_percent_digits(failed, failed),
+              nines_text(failed), context.with_per_year_or_run_suffix(downtime)) +
          duration_precision_text(context, time_s);
 }
 
@@ -139,7 +126,7 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
       is_availability_above_nine_nines(s))
     return {};
   const double mean_s = s.outage_duration_s->value;
-  std::string text = i18n("last {} on average", "평균 {}", i18n.rough_duration(mean_s));
+  std::string text = i18n("last {} on average", i18n.rough_duration(mean_s));
   const double p95_downtime_s = s.downtime_quantiles_s.p95.value;
   if (!(p95_downtime_s > 0) ||
       !(context.report.has_one_year_runs() || context.estimates.rate_basis.is_per_run))
@@ -148,24 +135,21 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
   const double median_s = s.outage_duration_quantiles_s.value_or(Quantiles{}).p50.value;
   if (p95_downtime_s < mean_s && median_s > 0 && 2.0 * median_s < mean_s) {
     return i18n("typically last {}; rare, long ones raise the average to {}",
-                "보통 {}; 드물고 긴 장애 때문에 평균은 {}", i18n.rough_duration(median_s),
-                i18n.rough_duration(mean_s));
+                i18n.rough_duration(median_s), i18n.rough_duration(mean_s));
   }
-  return text +
-         (context.report.has_one_year_runs()
-              ? i18n("; one year in 20 has more than {} of downtime",
-                     "; 20년 중 1년은 중단 시간이 {} 초과", i18n.rough_duration(p95_downtime_s))
-              : i18n("; one run in 20 has more than {} of downtime",
-                     "; 실행 20회 중 1회는 중단 시간이 {} 초과",
-                     i18n.rough_duration(p95_downtime_s)));
+  return text + (context.report.has_one_year_runs()
+                     ? i18n("; one year in 20 has more than {} of downtime",
+                            i18n.rough_duration(p95_downtime_s))
+                     : i18n("; one run in 20 has more than {} of downtime",
+                            i18n.rough_duration(p95_downtime_s)));
 }
 
 /// Returns the lines on the requests, availability and downtime of a service. A text may be empty.
 SummaryLines availability_lines(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  const std::string requests = i18n("Requests", "요청");
-  const std::string availability = i18n("Availability", "가용성");
-  const SummaryLine downtime{i18n("Downtime", "중단 시간"),
+  const std::string requests = i18n("Requests");
+  const std::string availability = i18n("Availability");
+  const SummaryLine downtime{i18n("Downtime"),
                              downtime_summary(context, s) + partial_outages_note(context, s)};
   if (!context.leads_with_requests(s)) {
     return {{.label = availability,
@@ -179,8 +163,8 @@ SummaryLines availability_lines(const SummaryContext& context, const ServiceEsti
   SummaryLines lines{{requests, requests_summary(context, s)},
                      {requests, input_uncertainty_summary(context, s)}};
   if (!context.is_import()) {
-    lines.push_back({availability, i18n("counting full outages only, ", "전체 중단만 세면 ") +
-                                       availability_summary(context, s)});
+    lines.push_back(
+        {availability, i18n("counting full outages only, ") + availability_summary(context, s)});
   }
   if (failed_requests_exceed_downtime(s)) lines.push_back(downtime);
   return lines;
@@ -192,7 +176,8 @@ void label_with_service_name(const Localiser& i18n, const std::string& name, Sum
   for (SummaryLine& line : lines) {
     const bool continues = std::exchange(previous_label, line.label) == line.label;
     if (!line.label.empty())
-      line.text = line.label + (continues ? i18n(" ", ", ") : ": ") + line.text;
+      line.text =
+          line.label + (continues ? i18n.in_context("between clauses")(" ") : ": ") + line.text;
     line.label = name;
   }
 }
@@ -213,11 +198,10 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
     if (!loss.storage_group_names.empty() && !is_listed)
       losses.emplace_back(s->name, std::move(loss));
   }
-  const std::string label = context.i18n("Lost writes", "유실된 쓰기");
+  const std::string label = context.i18n("Lost writes");
   if (losses.empty()) {
     if (context.is_import()) return {};  // an import does not model the data of every component
-    return {{label, context.i18n("none: no group in this model can lose writes",
-                                 "없음: 이 모델에는 쓰기를 유실할 수 있는 그룹이 없습니다")}};
+    return {{label, context.i18n("none: no group in this model can lose writes")}};
   }
   sort_stably(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
@@ -232,9 +216,7 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
          loss.names_of_groups_with_losses.empty() ? SummaryTone::plain : SummaryTone::warning});
   }
   if (losses.size() > kMaxLines) {
-    lines.back().text +=
-        context.i18n("; other services with data: {}", "; 데이터를 저장하는 서비스 {}개 더",
-                     losses.size() - kMaxLines);
+    lines.back().text += context.i18n("; other services with data: {}", losses.size() - kMaxLines);
   }
   return lines;
 }
@@ -252,17 +234,16 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
     return !seen.insert(pause.component_name).second;
   });
   if (pauses.empty()) return {};
-  return {{context.i18n("Recovery", "복구 시간"),
-           join(describe_transient_outages(context.i18n, pauses, 2), "; ")}};
+  return {
+      {context.i18n("Recovery"), join(describe_transient_outages(context.i18n, pauses, 2), "; ")}};
 }
 
 SummaryLines recovery_and_cost_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   SummaryLines lines = transient_outage_lines(context);
   if (const auto& costs = context.estimates.costs) {
-    lines.push_back({i18n("Cost", "비용"),
-                     context.with_per_year_or_run_suffix(format_money(costs->total.value) + " " +
-                                                         costs->currency)});
+    lines.push_back({i18n("Cost"), context.with_per_year_or_run_suffix(
+                                       format_money(costs->total.value) + " " + costs->currency)});
   }
   return lines;
 }
@@ -286,9 +267,9 @@ SummaryLines single_service_lines(const SummaryContext& context) {
     outages.insert(
         0, frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; ");
   }
-  lines.push_back({i18n("Outages", "장애"), outages});
+  lines.push_back({i18n("Outages"), outages});
   append(lines, data_loss_lines(context));
-  lines.push_back({i18n("Causes", "원인"), causes_text(context, s)});
+  lines.push_back({i18n("Causes"), causes_text(context, s)});
   append(lines, recovery_and_cost_lines(context));
   erase_empty_lines(lines);
   return lines;
@@ -305,13 +286,12 @@ SummaryLines per_service_lines(const SummaryContext& context) {
   SummaryLines lines;
   for (const ServiceEstimates* const s : services) {
     SummaryLines block = availability_lines(context, *s);
-    block.push_back({i18n("Causes", "원인"), causes_text(context, *s)});
+    block.push_back({i18n("Causes"), causes_text(context, *s)});
     append(block, service_verdict_lines(context, *s));
     erase_empty_lines(block);
     for (SummaryLine& line : block) line.is_downtime_caveat = false;  // it is of one service only
     if (has_headings) {
-      lines.push_back(
-          {.label = i18n("Service", "서비스"), .text = s->name, .starts_section = true});
+      lines.push_back({.label = i18n("Service"), .text = s->name, .starts_section = true});
     } else {
       label_with_service_name(i18n, s->name, block);
     }
@@ -321,7 +301,6 @@ SummaryLines per_service_lines(const SummaryContext& context) {
   if (context.top_level_services.size() > kMaxServicesInSummary) {
     lines.push_back(
         {"…", i18n("services that are at least as available, not shown: {}",
-                   "가용성이 더 낮지 않은 서비스 {}개 더",
                    format_integer(context.top_level_services.size() - kMaxServicesInSummary))});
   }
   append(lines, data_loss_lines(context));

@@ -22,11 +22,10 @@ double histogram_bin_width_s(double longest_s, std::optional<double> allowed_s) 
 
 DowntimeHistogram::WindowTexts window_histogram_texts(const Localiser& i18n, const Objective& slo,
                                                       double share_without_downtime) {
-  return {i18n("Downtime per SLO window", "SLO 구간별 중단 시간"),
-          i18n("{} of {} have no downtime", "{1}의 {0}는 중단 없음",
-               i18n.rounded_percent(share_without_downtime), slo_windows_text(i18n, *slo.window_s)),
-          i18n("downtime in one window", "구간 하나의 중단 시간"),
-          i18n("share of windows", "구간의 비율")};
+  return {i18n("Downtime per SLO window"),
+          i18n("{} of {} have no downtime", i18n.rounded_percent(share_without_downtime),
+               slo_windows_text(i18n, *slo.window_s)),
+          i18n("downtime in one window"), i18n("share of windows")};
 }
 
 }  // namespace
@@ -66,13 +65,12 @@ DowntimeHistogram make_downtime_histogram(const RunReportData& report, Language 
         i18n, *slo, histogram.periods_without_downtime / histogram.period_count);
   }
   if (slo && slo->window_s && !is_per_window) {
-    histogram.slo_note = i18n("the SLO applies to each window of {}", "SLO는 {} 구간마다 판정",
-                              i18n.duration(*slo->window_s));
+    histogram.slo_note =
+        i18n("the SLO applies to each window of {}", i18n.duration(*slo->window_s));
   } else if (slo && slo->service_hours) {
     // Windows differ in their service hours, and so in their error budgets.
-    histogram.slo_note =
-        is_per_window ? i18n("in service hours only", "서비스 시간만 집계")
-                      : i18n("the SLO applies to service hours only", "SLO는 서비스 시간만 판정");
+    histogram.slo_note = is_per_window ? i18n("in service hours only")
+                                       : i18n("the SLO applies to service hours only");
   } else if (slo) {
     histogram.allowed_s = slo->allowed_downtime_s(period_s);
   }

@@ -10,21 +10,15 @@ namespace nines::report {
 namespace {
 
 std::string outage_end_reason_text(const Localiser& i18n, SelfRecoveringOutage::EndedBy ended_by) {
-  constexpr std::array<std::pair<const char*, const char*>, 6> kEndPhrases{
-      {{"to fail over", "장애 조치까지"},
-       {"to elect a leader", "리더 선출까지"},
-       {"to restart", "재시작까지"},
-       {"to time out", "타임아웃까지"},
-       {"to detect the failure", "고장 감지까지"},
-       {"to recover", "복구까지"}}};
-  const auto& [english, korean] = kEndPhrases.at(static_cast<std::size_t>(ended_by));
-  return i18n(english, korean);
+  constexpr std::array<const char*, 6> kEndPhrases{
+      "to fail over", "to elect a leader",     "to restart",
+      "to time out",  "to detect the failure", "to recover"};
+  return i18n(kEndPhrases.at(static_cast<std::size_t>(ended_by)));
 }
 
 std::string with_per_year_or_run_suffix(const Localiser& i18n, const RateReportingPeriod& basis,
                                         const std::string& amount) {
-  return basis.is_per_run ? i18n("{} a run", "실행당 {}", amount)
-                          : i18n("{} a year", "연간 {}", amount);
+  return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
 }
 
 /// Returns "30 a year; db loses writes in 2 incidents", or another form for rare losses.
@@ -33,27 +27,26 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
   const double incidents = loss.write_loss_events_per_year->value;
   const std::string frequency = frequency_text(i18n, basis, incidents);
   if (!loss.lost_writes_per_year || incidents < 1e-9)
-    return i18n("{} loses writes {}", "{} 쓰기 유실 {}", groups, frequency);
+    return i18n("{} loses writes {}", groups, frequency);
   const std::string amount = with_per_year_or_run_suffix(
       i18n, basis,
-      i18n("{}", "{}건", format_two_significant_digits(loss.lost_writes_per_year->value)));
+      i18n.in_context("writes")("{}",
+                                format_two_significant_digits(loss.lost_writes_per_year->value)));
   if (incidents < 0.95) {
-    return i18n("{} on average; {} loses writes {}", "평균 {}; {} 쓰기 유실 {}", amount, groups,
-                frequency);
+    return i18n("{} on average; {} loses writes {}", amount, groups, frequency);
   }
   const std::string count = format_two_significant_digits(incidents);
-  return i18n("{0}; {2} loses writes in {1} incident{3}", "{0}, {2} 유실 {1}회", amount, count,
-              groups, count == "1" ? "" : "s");
+  return i18n("{0}; {2} loses writes in {1} incident{3}", amount, count, groups,
+              count == "1" ? "" : "s");
 }
 
 /// Returns "a", "a or b", "a, b or c", or "a, b or one of 5 others".
 std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& names) {
   if (names.size() == 1) return names.front();
   if (names.size() > 3) {
-    return i18n("{} or one of {} others", "{} 외 {}개 중 하나", join(first_n(names, 2), ", "),
-                names.size() - 2);
+    return i18n("{} or one of {} others", join(first_n(names, 2), ", "), names.size() - 2);
   }
-  return i18n("{} or {}", "{} 또는 {}", join(first_n(names, names.size() - 1), ", "), names.back());
+  return i18n("{} or {}", join(first_n(names, names.size() - 1), ", "), names.back());
 }
 
 }  // namespace
@@ -61,11 +54,11 @@ std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& na
 std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count) {
   if (count >= 0.95 || basis.is_per_run) {
     const std::string times = format_two_significant_digits(count);
-    return with_per_year_or_run_suffix(
-        i18n, basis, times == "1" ? i18n("once", "1회") : i18n("{} times", "{}회", times));
+    return with_per_year_or_run_suffix(i18n, basis,
+                                       times == "1" ? i18n("once") : i18n("{} times", times));
   }
-  if (count < 1e-9) return i18n("less than once in a billion years", "10억 년에 1회 미만");
-  return i18n("once in {} years", "{}년에 1회", format_two_significant_digits(1.0 / count));
+  if (count < 1e-9) return i18n("less than once in a billion years");
+  return i18n("once in {} years", format_two_significant_digits(1.0 / count));
 }
 
 std::vector<std::string> describe_transient_outages(const Localiser& i18n,
@@ -73,10 +66,10 @@ std::vector<std::string> describe_transient_outages(const Localiser& i18n,
                                                     std::size_t max_phrases) {
   std::vector<std::pair<std::string, std::vector<std::string>>> components_by_phrase;
   for (const SelfRecoveringOutage& pause : pauses) {
-    std::string phrase = i18n("{0} {1}", "{1} {0}", i18n.rough_duration(pause.duration_s),
-                              outage_end_reason_text(i18n, pause.ended_by));
-    if (pause.waits_for_stale_promotion)
-      phrase += i18n(" (delayed by `stale_promotion`)", "(`stale_promotion` 대기)");
+    std::string phrase =
+        i18n.in_context("outage end")("{0} {1}", i18n.rough_duration(pause.duration_s),
+                                      outage_end_reason_text(i18n, pause.ended_by));
+    if (pause.waits_for_stale_promotion) phrase += i18n(" (delayed by `stale_promotion`)");
     auto match = std::ranges::find(components_by_phrase, phrase,
                                    [](const auto& entry) { return entry.first; });
     if (match == components_by_phrase.end())
@@ -85,8 +78,7 @@ std::vector<std::string> describe_transient_outages(const Localiser& i18n,
   }
   std::vector<std::string> phrases;
   for (const auto& [phrase, components] : first_n(components_by_phrase, max_phrases)) {
-    phrases.push_back(
-        i18n("{0} when {1} fails", "{1} 고장 시 {0}", phrase, any_one_of(i18n, components)));
+    phrases.push_back(i18n("{0} when {1} fails", phrase, any_one_of(i18n, components)));
   }
   return phrases;
 }
@@ -94,24 +86,22 @@ std::vector<std::string> describe_transient_outages(const Localiser& i18n,
 std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
                            const ServiceDataLoss& loss) {
   const std::string no_write_rate_note =
-      i18n("not counted, because the workload sets no write rate",
-           "쓰기 부하가 지정되지 않아 유실된 쓰기를 세지 않음");
+      i18n("not counted, because the workload sets no write rate");
   const std::vector<std::string>& names = loss.names_of_groups_with_losses;
   if (names.empty()) {
-    return loss.lacks_write_rate() ? no_write_rate_note
-           : loss.write_loss_events_per_year
-               ? i18n("none in any run", "승인된 쓰기의 유실이 관측되지 않음")
-               : i18n("no data loss in any run", "데이터 유실이 관측되지 않음");
+    return loss.lacks_write_rate()           ? no_write_rate_note
+           : loss.write_loss_events_per_year ? i18n("none in any run")
+                                             : i18n("no data loss in any run");
   }
-  const std::string groups = names.size() == 1
-                                 ? names.front()
-                                 : i18n("one of {} groups or shards", "그룹 또는 샤드 {}개",
-                                        format_integer(loss.storage_group_names.size()));
+  const std::string groups =
+      names.size() == 1
+          ? names.front()
+          : i18n("one of {} groups or shards", format_integer(loss.storage_group_names.size()));
   std::vector<std::string> parts;
   if (loss.write_loss_events_per_year && loss.write_loss_events_per_year->value > 0)
     parts.push_back(lost_writes_text(i18n, basis, loss, groups));
   if (loss.data_losses_per_year && loss.data_losses_per_year->value > 0) {
-    parts.push_back(i18n("{} loses all replicas {}", "{} 모든 복제본 유실 {}", groups,
+    parts.push_back(i18n("{} loses all replicas {}", groups,
                          frequency_text(i18n, basis, loss.data_losses_per_year->value)));
   }
   if (loss.lacks_write_rate()) parts.push_back(no_write_rate_note);
@@ -126,13 +116,11 @@ std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology
   if (medium == Medium::window) {
     return i18n(
         "Rack-aware placement is assumed for {}; with random placement the result can be far worse",
-        "{} 그룹은 랙 인식 배치를 가정함. 무작위 배치라면 결과가 훨씬 나쁠 수 있음",
         i18n.join_names(groups));
   }
   return i18n(
       "Rack-aware placement is assumed for {}; without it (placement: random) the result can be "
       "far worse",
-      "{} 그룹은 랙 인식 배치를 가정함. 그렇지 않으면(placement: random) 결과가 훨씬 나쁠 수 있음",
       i18n.join_names(groups));
 }
 

@@ -16,44 +16,39 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
                               const std::vector<LabelledDowntimeCause>& causes) {
   const Localiser& i18n = context.i18n;
   // A bare name reads badly as the subject of a sentence: "events is down".
-  const std::string name = s.name.ends_with("service") ? i18n("{}", "{} 서비스", s.name)
-                                                       : i18n("{} service", "{} 서비스", s.name);
+  const std::string name = s.name.ends_with("service") ? i18n.in_context("service")("{}", s.name)
+                                                       : i18n("{} service", s.name);
   if (failed_requests_exceed_downtime(s)) {
     const double failed_share = failed_request_share(s).value_or(Estimate{}).value;
     const std::string requests_sentence =
-        i18n("The {} serves {} % of its requests.", "{}는 요청의 {}%를 처리합니다.", name,
+        i18n("The {} serves {} % of its requests.", name,
              format_percent_digits(1.0 - failed_share, failed_share));
-    return causes.empty() ? requests_sentence
-                          : i18n("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
-                                 requests_sentence, causes.front().label);
+    return causes.empty()
+               ? requests_sentence
+               : i18n("{} Largest cause of failures: {}.", requests_sentence, causes.front().label);
   }
   if (is_availability_above_nine_nines(s)) {
     return i18n(
         "In this model the downtime of the {} is negligible. Unmodelled causes will dominate.",
-        "이 모델에서 {}의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.", name);
+        name);
   }
   if (cannot_go_down(s)) {
-    return i18n("The {} is never down: nothing that it depends on can fail.",
-                "{}는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", name);
+    return i18n("The {} is never down: nothing that it depends on can fail.", name);
   }
   const std::uint64_t runs = context.report.outcome.summary.runs;
   if (s.no_downtime_seen) {
     return context.report.has_one_year_runs()
-               ? i18n("The {} had no outage in {}.",
-                      "{0}는 {2}년 동안 한 번도 중단되지 않았습니다.", name,
-                      format_count(runs, "year"), format_integer(runs))
-               : i18n("The {} had no outage in {}.",
-                      "{0}는 실행 {2}회 동안 한 번도 중단되지 않았습니다.", name,
-                      format_count(runs, "run"), format_integer(runs));
+               ? i18n.in_context("years")("The {} had no outage in {}.", name,
+                                          format_count(runs, "year"), format_integer(runs))
+               : i18n.in_context("runs")("The {} had no outage in {}.", name,
+                                         format_count(runs, "run"), format_integer(runs));
   }
   const std::string downtime =
       context.with_per_year_or_run_suffix(mean_downtime_text(i18n, s.downtime_per_year_s));
-  if (causes.empty()) return i18n("The {} is down {}.", "{}는 {} 중단됩니다.", name, downtime);
+  if (causes.empty()) return i18n("The {} is down {}.", name, downtime);
   return causes.front().share.value >= 0.5
-             ? i18n("The {} is down {}. Main cause: {}.", "{}는 {} 중단됩니다. 주된 원인: {}.",
-                    name, downtime, causes.front().label)
-             : i18n("The {} is down {}. Largest cause: {}.",
-                    "{}는 {} 중단됩니다. 가장 큰 원인: {}.", name, downtime, causes.front().label);
+             ? i18n("The {} is down {}. Main cause: {}.", name, downtime, causes.front().label)
+             : i18n("The {} is down {}. Largest cause: {}.", name, downtime, causes.front().label);
 }
 
 /// Resolves the causes in a cut set to component indices.
@@ -128,11 +123,9 @@ std::optional<SummaryLine> find_instant_failover_caveat(const SummaryContext& co
   if (names.empty()) return std::nullopt;
   const Localiser& i18n = context.i18n;
   return SummaryLine{
-      .label = i18n("Warning", "경고"),
-      .text =
-          i18n("these figures assume instant detection and failover in {}; real ones take time",
-               "{} 그룹의 고장 감지와 장애 조치가 즉시 끝난다고 가정한 수치. 실제로는 시간이 걸림",
-               i18n.join_names(names)),
+      .label = i18n("Warning"),
+      .text = i18n("these figures assume instant detection and failover in {}; real ones take time",
+                   i18n.join_names(names)),
       .tone = SummaryTone::warning,
       .is_downtime_caveat = true,
       .remedies = {{Remedy::Kind::set_failover_times, names.front()}}};

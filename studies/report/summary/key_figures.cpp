@@ -12,32 +12,29 @@ namespace nines::report {
 namespace {
 
 std::string with_confidence_level(const SummaryContext& context, const std::string& range) {
-  return context.i18n("{} CI {}", "{} 신뢰 구간 {}",
-                      context.i18n.exact_percent(context.report.campaign.confidence), range);
+  return context.i18n("{} CI {}", context.i18n.exact_percent(context.report.campaign.confidence),
+                      range);
 }
 
 std::string limit_with_confidence_level(const SummaryContext& context, const std::string& limit) {
-  return context.i18n("{} ({} confidence)", "{}(신뢰 수준 {})", limit,
+  return context.i18n("{} ({} confidence)", limit,
                       context.i18n.exact_percent(context.report.campaign.confidence));
 }
 
 std::string reporting_period_unit(const SummaryContext& context) {
-  return context.estimates.rate_basis.is_per_run ? context.i18n("a run", "/ 실행")
-                                                 : context.i18n("a year", "/ 년");
+  return context.estimates.rate_basis.is_per_run ? context.i18n("a run") : context.i18n("a year");
 }
 
 /// Returns "6.4 outages a year" or "one outage in 12 years". `count` is per reporting period.
-std::string event_rate_text(const SummaryContext& context, double count, const char* english_noun,
-                            const char* korean_noun) {
+std::string event_rate_text(const SummaryContext& context, double count, const char* event) {
   const Localiser& i18n = context.i18n;
-  const std::string noun = i18n(english_noun, korean_noun);
+  const std::string noun = i18n.in_context("event")(event);
   if (count < 0.95 && !context.estimates.rate_basis.is_per_run) {
-    return i18n("one {0} in {1} years", "{1}년에 {0} 1회", noun,
-                format_two_significant_digits(1.0 / count));
+    return i18n("one {0} in {1} years", noun, format_two_significant_digits(1.0 / count));
   }
   const std::string amount = format_two_significant_digits(count);
   return context.with_per_year_or_run_suffix(
-      i18n("{1} {0}{2}", "{0} {1}회", noun, amount, amount == "1" ? "" : "s"));
+      i18n("{1} {0}{2}", noun, amount, amount == "1" ? "" : "s"));
 }
 
 /// Never rounds up to a whole number: 3.996 nines must not appear as 4.00.
@@ -56,31 +53,28 @@ KeyFigure availability_figure(const SummaryContext& context, const ServiceEstima
   const Estimate nines = is_by_requests
                              ? map_decreasing(failed, [](double f) { return 0.0 - std::log10(f); })
                              : s.nines;
-  KeyFigure figure{.title = is_by_requests ? i18n("Request success", "요청 성공률")
-                                           : i18n("Availability", "가용성"),
-                   .unit = i18n("nines", "나인")};
+  KeyFigure figure{.title = is_by_requests ? i18n("Request success") : i18n("Availability"),
+                   .unit = i18n("nines")};
   if (!is_by_requests && cannot_go_down(s)) {
     figure.value = "100";
     figure.unit = "%";
-    figure.notes = {i18n("no failure can take it down", "중단을 일으키는 고장 없음")};
+    figure.notes = {i18n("no failure can take it down")};
   } else if (!is_by_requests && s.no_downtime_seen) {
     const double bound = std::floor(10.0 * std::clamp(nines.low, 0.0, kMaxNines)) / 10.0;
     figure.value = fmt::format(">{:g}", bound);
-    figure.notes = {limit_with_confidence_level(context, i18n("lower limit", "하한"))};
+    figure.notes = {limit_with_confidence_level(context, i18n("lower limit"))};
   } else if (nines.value > kMaxNines) {
     figure.value = ">9";
-    figure.notes = {i18n("more than a model can predict", "모델로 예측할 수 있는 범위를 넘음")};
+    figure.notes = {i18n("more than a model can predict")};
   } else {
     figure.value = key_nines_text(nines, state);
     const double low = std::max(0.0, nines.low);
-    const std::string range = nines.high <= kMaxNines
-                                  ? i18n("{:.2f} to {:.2f}", "{:.2f}~{:.2f}", low, nines.high)
-                                  : i18n("{:.2f} or more", "{:.2f} 이상", low);
+    const std::string range = nines.high <= kMaxNines ? i18n("{:.2f} to {:.2f}", low, nines.high)
+                                                      : i18n("{:.2f} or more", low);
     figure.notes = {with_confidence_level(context, range),
-                    is_by_requests ? i18n("{} % of requests succeed", "요청의 {}% 성공",
-                                          format_availability_digits(failed.value))
-                                   : i18n("up {} % of the time", "전체 시간의 {}% 가동",
-                                          format_availability_digits(failed.value))};
+                    is_by_requests
+                        ? i18n("{} % of requests succeed", format_availability_digits(failed.value))
+                        : i18n("up {} % of the time", format_availability_digits(failed.value))};
   }
   return figure;
 }
@@ -88,29 +82,28 @@ KeyFigure availability_figure(const SummaryContext& context, const ServiceEstima
 KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const Estimate& downtime = s.downtime_per_year_s;
-  KeyFigure figure{.title = failed_requests_exceed_downtime(s)
-                                ? i18n("Downtime (full outages)", "중단 시간(전체 중단만)")
-                                : i18n("Downtime", "중단 시간")};
+  KeyFigure figure{.title = failed_requests_exceed_downtime(s) ? i18n("Downtime (full outages)")
+                                                               : i18n("Downtime")};
   if (cannot_go_down(s) || is_availability_above_nine_nines(s)) {
-    figure.value = cannot_go_down(s) ? i18n("None", "없음") : i18n("Negligible", "무시할 수준");
+    figure.value = cannot_go_down(s) ? i18n("None") : i18n("Negligible");
     figure.is_number = false;
-    figure.notes = {i18n("from the causes in this model", "이 모델에 넣은 원인 기준")};
+    figure.notes = {i18n("from the causes in this model")};
     return figure;
   }
   figure.unit = reporting_period_unit(context);
   if (s.no_downtime_seen) {
     figure.value = "<" + i18n.rough_duration(downtime.high);
-    figure.notes = {limit_with_confidence_level(context, i18n("upper limit", "상한")),
-                    i18n("no outage in any run", "관측된 장애 없음")};
+    figure.notes = {limit_with_confidence_level(context, i18n("upper limit")),
+                    i18n("no outage in any run")};
     return figure;
   }
   figure.value = mean_downtime_text(i18n, downtime);
   figure.notes = {
       is_same_in_every_run(downtime)
-          ? i18n("about the same in every run", "모든 실행에서 거의 같음")
+          ? i18n("about the same in every run")
           : with_confidence_level(context, i18n.duration_range(downtime.low, downtime.high))};
   if (s.outages_per_year.value > 0)
-    figure.notes.push_back(event_rate_text(context, s.outages_per_year.value, "outage", "장애"));
+    figure.notes.push_back(event_rate_text(context, s.outages_per_year.value, "outage"));
   return figure;
 }
 
@@ -128,19 +121,17 @@ void describe_absent_losses(const SummaryContext& context, const ServiceEstimate
     lacks_lag = lacks_lag || contains(without_lag, group->declared_name());
   }
   const bool is_modelled = stores_data && !lacks_lag;
-  figure.value = is_modelled ? i18n("None", "없음") : i18n("Not modelled", "모델에 없음");
-  figure.notes = {
-      is_modelled
-          ? i18n("no group in this model can lose writes", "쓰기를 유실할 수 있는 그룹 없음")
-      : lacks_lag ? i18n("a quorum group has no replication lag", "쿼럼 그룹에는 복제 지연이 없음")
-                  : i18n("no group replicates data", "데이터를 복제하는 그룹 없음")};
+  figure.value = is_modelled ? i18n("None") : i18n("Not modelled");
+  figure.notes = {is_modelled ? i18n("no group in this model can lose writes")
+                  : lacks_lag ? i18n("a quorum group has no replication lag")
+                              : i18n("no group replicates data")};
 }
 
 KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimates& service) {
   const Localiser& i18n = context.i18n;
   const RateReportingPeriod& basis = context.estimates.rate_basis;
   const ServiceDataLoss loss = service_data_loss(context.estimates, service);
-  KeyFigure figure{.title = i18n("Lost writes", "유실된 쓰기"), .is_number = false};
+  KeyFigure figure{.title = i18n("Lost writes"), .is_number = false};
   if (loss.storage_group_names.empty()) {
     describe_absent_losses(context, service, figure);
     return figure;
@@ -153,31 +144,30 @@ KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimat
     const auto amount = [](double count) { return format_two_significant_digits(count); };
     const std::string low = amount(std::max(0.0, writes.low));
     figure.value = amount(writes.value);
-    figure.unit = i18n("{}", "건 {}", reporting_period_unit(context));
+    figure.unit = i18n.in_context("unit of writes")("{}", reporting_period_unit(context));
     figure.is_number = true;
     figure.notes = {with_confidence_level(
-        context, lacks_upper_limit(writes) ? i18n("{} or more", "{} 이상", low)
-                                           : i18n("{} to {}", "{}~{}", low, amount(writes.high)))};
+        context, lacks_upper_limit(writes) ? i18n("{} or more", low)
+                                           : i18n("{} to {}", low, amount(writes.high)))};
   } else if (!loss.lost_writes_per_year && (loss.lacks_write_rate() || total_losses.value > 0)) {
-    figure.value = i18n("Not counted", "집계 안 함");
+    figure.value = i18n("Not counted");
     if (loss.lacks_write_rate()) {
-      figure.notes = {i18n("no write rate is given", "쓰기 부하가 지정되지 않음")};
+      figure.notes = {i18n("no write rate is given")};
       figure.missing_input = {Remedy::Kind::set_write_rate, service.name};
     }
   } else {
-    figure.value = i18n("None seen", "관측되지 않음");
+    figure.value = i18n("None seen");
     const double at_most = loss.write_loss_events_per_year ? incidents.high : total_losses.high;
     if (at_most > 0 && std::isfinite(at_most)) {
       figure.notes = {limit_with_confidence_level(
-          context,
-          i18n("at most {}", "최대 {}", event_rate_text(context, at_most, "incident", "유실")))};
+          context, i18n("at most {}", event_rate_text(context, at_most, "incident")))};
     }
   }
   if (incidents.value > 0)
-    figure.notes.push_back(event_rate_text(context, incidents.value, "incident", "유실"));
+    figure.notes.push_back(event_rate_text(context, incidents.value, "incident"));
   if (total_losses.value > 0) {
-    figure.notes.push_back(i18n("all replicas lost {}", "모든 복제본 유실 {}",
-                                frequency_text(i18n, basis, total_losses.value)));
+    figure.notes.push_back(
+        i18n("all replicas lost {}", frequency_text(i18n, basis, total_losses.value)));
   }
   if (!figure.missing_input && loss.write_loss_events_per_year)
     figure.missing_input = {Remedy::Kind::set_rpo};
@@ -190,15 +180,13 @@ std::optional<ObjectiveVerdict> error_budget_verdict(const SummaryContext& conte
   if (!objective.error_budget || !objective.error_budget->allowed_downtime_s) return std::nullopt;
   const Localiser& i18n = context.i18n;
   std::string size = i18n.rough_duration(*objective.error_budget->allowed_downtime_s);
-  if (objective.window_s)
-    size = i18n("{} per {}", "{1}당 {0}", size, i18n.duration(*objective.window_s));
-  if (objective.service_hours) size = i18n("{} in service hours", "서비스 시간 중 {}", size);
+  if (objective.window_s) size = i18n("{} per {}", size, i18n.duration(*objective.window_s));
+  if (objective.service_hours) size = i18n("{} in service hours", size);
   const double used = objective.error_budget->share_used.value;
-  return ObjectiveVerdict{
-      i18n("Error budget {}", "에러 버짓 {}", size),
-      used < 2.0 ? i18n("{} used", "{} 사용", i18n.rounded_percent(used))
-                 : i18n("used {} times", "{}배 사용", format_two_significant_digits(used)),
-      used > 1.0 ? SummaryTone::bad : SummaryTone::good};
+  return ObjectiveVerdict{i18n("Error budget {}", size),
+                          used < 2.0 ? i18n("{} used", i18n.rounded_percent(used))
+                                     : i18n("used {} times", format_two_significant_digits(used)),
+                          used > 1.0 ? SummaryTone::bad : SummaryTone::good};
 }
 
 }  // namespace
@@ -228,8 +216,7 @@ std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language 
       downtime.verdicts.push_back(*budget);
   }
   if (state == RunState::running) {
-    for (KeyFigure& figure : figures)
-      figure.title = context.i18n("{}, so far", "{}(현재까지)", figure.title);
+    for (KeyFigure& figure : figures) figure.title = context.i18n("{}, so far", figure.title);
   }
   return figures;
 }

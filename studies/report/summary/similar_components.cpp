@@ -21,28 +21,13 @@ std::string replace_numbers_with_wildcard(const std::string& name) {
 }  // namespace
 
 std::string failure_mode_word(const Localiser& i18n, const std::string& category) {
-  static const std::map<std::string, const char*> kKoreanWords{
-      {"hardware", "하드웨어"},
-      {"software", "소프트웨어"},
-      {"disk", "디스크"},
-      {"power", "전원"},
-      {"network", "네트워크"},
-      {"memory", "메모리"},
-      {"false alarms", "오탐"},
-      {"before the start", "시작 전"},
-      {"provider", "클라우드 사업자"},
-      {"crashes of pods", "파드 비정상 종료"},
-      {"hangs of pods", "파드 무응답"},
-      {"crashes of tasks", "태스크 비정상 종료"},
-      {"hangs of tasks", "태스크 무응답"}};
-  const auto word = kKoreanWords.find(category);
-  return word == kKoreanWords.end() ? category : i18n(word->first.c_str(), word->second);
+  return i18n.in_context("failure mode")(category.c_str());
 }
 
 std::string counted_members_text(const Localiser& i18n, std::size_t count,
                                  const std::string& group_name) {
-  return i18n(group_name.ends_with('s') ? "{0} {1}" : "{0} members of {1}", "{1} 구성원 {0}개",
-              count, group_name);
+  return i18n.in_context("members")(group_name.ends_with('s') ? "{0} {1}" : "{0} members of {1}",
+                                    count, group_name);
 }
 
 ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n)
@@ -71,19 +56,20 @@ std::string ComponentFamilyLabeller::family_label(const std::string& name) const
     return strip_failure_domain_prefix(readable_name(topology_, name));
   const Family& family = match->second;
   if (!family.is_group) return family.name;
-  return i18n_(family.name.ends_with('s') ? "{}" : "{} members", "{} 구성원", family.name);
+  return i18n_.in_context("whole group")(family.name.ends_with('s') ? "{}" : "{} members",
+                                         family.name);
 }
 
 std::string ComponentFamilyLabeller::describe_n_of_family(const Family& family, std::size_t count,
                                                           const std::string& example) const {
   const std::size_t size = family_sizes_.at(family);
   if (size < 2) return readable_name(topology_, example);
-  const std::string whole_family = family.is_group
-                                       ? counted_members_text(i18n_, size, family.name)
-                                       : i18n_("{0} {1}", "{1} {0}개", size, family.name);
-  return count == size ? i18n_("all {}", "{} 모두", whole_family)
-         : count == 1  ? i18n_("any one of the {}", "{} 중 하나", whole_family)
-                       : i18n_("any {0} of the {1}", "{1} 중 {0}개", count, whole_family);
+  const std::string whole_family =
+      family.is_group ? counted_members_text(i18n_, size, family.name)
+                      : i18n_.in_context("components")("{0} {1}", size, family.name);
+  return count == size ? i18n_("all {}", whole_family)
+         : count == 1  ? i18n_("any one of the {}", whole_family)
+                       : i18n_("any {0} of the {1}", count, whole_family);
 }
 
 std::string ComponentFamilyLabeller::describe_similar_cut_sets(
@@ -104,14 +90,12 @@ std::string ComponentFamilyLabeller::describe_similar_cut_sets(
         describe_n_of_family(family, count_and_example.first, count_and_example.second));
   }
   if (causes.size() > 1)
-    return i18n_("{} down together", "{} 동시 고장", i18n_.join_names(phrases, phrases.size()));
+    return i18n_("{} down together", i18n_.join_names(phrases, phrases.size()));
   const DowntimePhase phase = causes.front().phase;
-  if (phase == DowntimePhase::none) return i18n_("failure of {}", "{}의 고장", phrases.front());
-  if (phase == DowntimePhase::resync)
-    return i18n_("resync of {}", "{}의 재동기화", phrases.front());
-  return phase == DowntimePhase::start
-             ? i18n_("startup of {}", "{}의 시작", phrases.front())
-             : i18n_("maintenance of {}", "{}의 계획된 작업", phrases.front());
+  if (phase == DowntimePhase::none) return i18n_("failure of {}", phrases.front());
+  if (phase == DowntimePhase::resync) return i18n_("resync of {}", phrases.front());
+  return phase == DowntimePhase::start ? i18n_("startup of {}", phrases.front())
+                                       : i18n_("maintenance of {}", phrases.front());
 }
 
 }  // namespace nines::report

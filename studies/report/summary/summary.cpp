@@ -20,32 +20,27 @@ std::string describe_runs(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const std::string plain_runs =
       context.report.has_one_year_runs()
-          ? i18n("{}", "{1}년 시뮬레이션", format_count(runs, "simulated year"),
-                 format_integer(runs))
-          : i18n("{0} of {1}", "{3} 실행 {2}회", format_count(runs, "run"),
-                 format_period(report.campaign.horizon_s), format_integer(runs),
-                 i18n.duration(report.campaign.horizon_s));
-  return plain_runs + (report.outcome.rare_event_summary
-                           ? i18n(" plus rare-event sampling", ", 희귀 이벤트 표본 추출")
-                           : "");
+          ? i18n.in_context("simulated years")("{}", format_count(runs, "simulated year"),
+                                               format_integer(runs))
+          : i18n.in_context("runs")("{0} of {1}", format_count(runs, "run"),
+                                    format_period(report.campaign.horizon_s), format_integer(runs),
+                                    i18n.duration(report.campaign.horizon_s));
+  return plain_runs + (report.outcome.rare_event_summary ? i18n(" plus rare-event sampling") : "");
 }
 
 SummaryLines next_command_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const std::string label = i18n("Next", "다음");
+  const std::string label = i18n("Next");
   if (context.is_import()) {
     return {
-        {label, i18n("`nines review {}` ranks what to change", "`nines review {}`: 바꿀 곳의 순위",
-                     context.options.import_arguments)},
-        {label, i18n("`nines import` writes the topology", "`nines import`: 토폴로지 파일 작성")}};
+        {label, i18n("`nines review {}` ranks what to change", context.options.import_arguments)},
+        {label, i18n("`nines import` writes the topology")}};
   }
   const std::string file = shell_quote_path(context.options.topology_path);
   const bool has_spof = std::ranges::any_of(context.top_level_services,
                                             [](const auto* s) { return !spof_names(*s).empty(); });
-  const std::string text = has_spof ? i18n("`nines spof {}` lists the weak points",
-                                           "`nines spof {}`: 먼저 이중화할 곳", file)
-                                    : i18n("`nines sources {}` ranks the inputs",
-                                           "`nines sources {}`: 영향이 큰 입력값", file);
+  const std::string text = has_spof ? i18n("`nines spof {}` lists the weak points", file)
+                                    : i18n("`nines sources {}` ranks the inputs", file);
   return {{label, text}};
 }
 
@@ -111,15 +106,15 @@ SummaryLines import_summary_lines(const ImportSummary& summary, Language languag
   constexpr std::size_t kMaxNotReadItems = 12;
   const Localiser i18n(language);
   SummaryLines lines;
-  if (!summary.read.empty()) lines.push_back({i18n("Read", "읽은 내용"), i18n(summary.read)});
-  for (const BilingualText& assumption : summary.assumed)
-    lines.push_back({i18n("Assumed", "가정"), i18n(assumption)});
+  if (!summary.read.empty()) lines.push_back({i18n("Read"), i18n(summary.read)});
+  for (const Message& assumption : summary.assumed)
+    lines.push_back({i18n("Assumed"), i18n(assumption)});
   std::vector<std::string> items;
-  for (const BilingualText& item : first_n(summary.not_read, kMaxNotReadItems))
+  for (const Message& item : first_n(summary.not_read, kMaxNotReadItems))
     items.push_back(i18n(item));
   if (summary.not_read.size() > items.size())
-    items.push_back(i18n("and {} more", "외 {}개", summary.not_read.size() - items.size()));
-  if (!items.empty()) lines.push_back({i18n("Not read", "읽지 않음"), join(items, "; ")});
+    items.push_back(i18n("and {} more", summary.not_read.size() - items.size()));
+  if (!items.empty()) lines.push_back({i18n("Not read"), join(items, "; ")});
   return lines;
 }
 
@@ -134,8 +129,7 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
   summary.is_of_import = context.is_import();
   SummaryLines& lines = summary.lines;
   if (context.top_level_services.empty()) {
-    lines = {{context.i18n("Warning", "경고"),
-              context.i18n("No run finished", "끝난 실행이 없습니다"), SummaryTone::bad}};
+    lines = {{context.i18n("Warning"), context.i18n("No run finished"), SummaryTone::bad}};
     return summary;
   }
   if (options.import_summary)
@@ -149,7 +143,7 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
   append_section(lines, {warnings, unmodelled_risk_lines(context), input_quality_lines(context),
                          context.is_for_terminal() ? next_command_lines(context) : SummaryLines{}});
   if (!context.is_for_terminal()) return summary;
-  summary.details_hint = context.i18n("; --details shows more", "; --details: 전체 결과");
+  summary.details_hint = context.i18n("; --details shows more");
   return summary;
 }
 

@@ -25,8 +25,7 @@ struct SummaryContext {
   }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
   std::string with_per_year_or_run_suffix(const std::string& amount) const {
-    return estimates.rate_basis.is_per_run ? i18n("{} a run", "실행당 {}", amount)
-                                           : i18n("{} a year", "연간 {}", amount);
+    return estimates.rate_basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
   }
   const ServiceUncertainty* input_uncertainty_of(const ServiceEstimates& service) const;
 };

@@ -19,8 +19,7 @@ bool is_per_service_objective(const ObjectiveEstimate& o) {
 std::string judged_periods_text(const SummaryContext& context, const Objective& o) {
   const Localiser& i18n = context.i18n;
   if (o.window_s) return slo_windows_text(i18n, *o.window_s);
-  return context.report.has_one_year_runs() ? i18n("years", "전체 연도")
-                                            : i18n("runs", "전체 실행");
+  return context.report.has_one_year_runs() ? i18n("years") : i18n.in_context("all runs")("runs");
 }
 
 /// Formats a share of those periods: "86 % of years". Near 0 and 100 %, it shows more digits.
@@ -31,15 +30,15 @@ std::string share_of_periods_text(const SummaryContext& context, const Objective
       nearest_end > 0 && nearest_end < kNegligibleMissShare
           ? format_percent_digits(share, 10.0 * std::max(nearest_end, 1e-11))
           : fmt::format("{:.0f}", 100.0 * share);
-  return context.i18n("{} % of {}", "{1}의 {0}%", percent, judged_periods_text(context, o));
+  return context.i18n("{} % of {}", percent, judged_periods_text(context, o));
 }
 
 std::string met_in_text(const SummaryContext& context, const ObjectiveEstimate& o) {
   const Estimate& met = o.effective_met_probability();
   if (1.0 - met.value >= 1e-9)
-    return context.i18n("met in {}", "{}에서 충족", share_of_periods_text(context, o, met.value));
+    return context.i18n("met in {}", share_of_periods_text(context, o, met.value));
   // No violation was seen, so give the lower confidence limit.
-  return context.i18n("met in at least {}", "{} 이상에서 충족",
+  return context.i18n("met in at least {}",
                       share_of_periods_text(context, o, std::min(met.low, 1.0 - 1e-9)));
 }
 
@@ -52,7 +51,6 @@ std::string input_uncertainty_note(const SummaryContext& context, const Objectiv
   const double miss_share = 1.0 - uncertainty->objective_met_probabilities[objective_index];
   if (miss_share < 1.0 - o.met_probability.low + 2 * kNegligibleMissShare) return {};
   return context.i18n("; with input uncertainty, missed in {}",
-                      "; 입력값 범위를 반영하면 {}에서 미달",
                       share_of_periods_text(context, o, miss_share));
 }
 
@@ -64,20 +62,17 @@ std::string error_budget_note(const SummaryContext& context, const ObjectiveEsti
   std::string size;
   if (o.error_budget->allowed_downtime_s) {
     const std::string downtime = i18n.rough_duration(*o.error_budget->allowed_downtime_s);
-    size = o.service_hours ? i18n(" ({} in service hours)", "(서비스 시간 중 {})", downtime)
-                           : i18n(" ({})", "({})", downtime);
+    size = o.service_hours ? i18n(" ({} in service hours)", downtime) : i18n(" ({})", downtime);
   }
   // With service hours, the mean share used leaves out the failed requests that caused a miss.
   if (o.service_hours && o.met_probability_with_requests && used < 2.0) {
     return i18n("; full outages alone use {} of the error budget{} on average",
-                "; 완전한 장애만으로 에러 버짓{1}의 평균 {0} 사용", i18n.rounded_percent(used),
-                size);
+                i18n.rounded_percent(used), size);
   }
   return used < 2.0
-             ? i18n("; uses {} of the error budget{} on average", "; 에러 버짓{1}의 평균 {0} 사용",
-                    i18n.rounded_percent(used), size)
+             ? i18n("; uses {} of the error budget{} on average", i18n.rounded_percent(used), size)
              : i18n("; uses {} times the error budget{} on average",
-                    "; 에러 버짓{1}의 평균 {0}배 사용", format_two_significant_digits(used), size);
+                    format_two_significant_digits(used), size);
 }
 
 /// Returns the verdict and its probability, such as "met in 91 % of years".
@@ -86,30 +81,28 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
   const std::optional<double> required_share = context.options.required_pass_fraction;
   const double required = required_share.value_or(kDefaultRequiredShareOfRuns);
   const double miss_share = 1.0 - o.effective_met_probability().value;
-  const std::string missed_in =
-      i18n("MISSED in {}", "{}에서 미달", share_of_periods_text(context, o, miss_share));
-  const std::string missed_on_average = i18n("MISSED on average", "평균 미달");
+  const std::string missed_in = i18n("MISSED in {}", share_of_periods_text(context, o, miss_share));
+  const std::string missed_on_average = i18n("MISSED on average");
   switch (objective_status(o, required)) {
     case ObjectiveStatus::missed_by_requests:
       return {{},
               (miss_share > 1.0 - required ? missed_in : missed_on_average) +
                   (context.may_name_keys()
                        ? i18n(", because failed requests count unless the service sets "
-                              "serves_at_least",
-                              "(serves_at_least가 없으면 실패한 요청도 셉니다)")
-                       : i18n(", counting failed requests", "(실패한 요청 포함)")),
+                              "serves_at_least")
+                       : i18n(", counting failed requests")),
               SummaryTone::bad};
     case ObjectiveStatus::missed:
       return {{},
-              missed_in + (required_share ? i18n(" (--check allows {})", "(--check 허용치 {})",
-                                                 i18n.exact_percent(1.0 - required))
-                                          : ""),
+              missed_in + (required_share
+                               ? i18n(" (--check allows {})", i18n.exact_percent(1.0 - required))
+                               : ""),
               SummaryTone::bad};
     case ObjectiveStatus::missed_on_average:
-      return {{},
-              missed_on_average +
-                  (miss_share > 0 ? i18n(", though {}", "(단 {})", met_in_text(context, o)) : ""),
-              SummaryTone::bad};
+      return {
+          {},
+          missed_on_average + (miss_share > 0 ? i18n(", though {}", met_in_text(context, o)) : ""),
+          SummaryTone::bad};
     case ObjectiveStatus::met:
       break;
   }
@@ -147,16 +140,16 @@ SummaryLines services_by_verdict_lines(const SummaryContext& context) {
     names[tones[s->name]].push_back(s->name);
   std::vector<std::string> parts;
   SummaryTone worst = SummaryTone::plain;
-  const auto add = [&](SummaryTone tone, const char* english, const char* korean) {
+  const auto add = [&](SummaryTone tone, const char* verdict) {
     if (names[tone].empty()) return;
-    parts.push_back(context.i18n(english, korean, context.i18n.join_names(names[tone])));
+    parts.push_back(context.i18n(verdict, context.i18n.join_names(names[tone])));
     worst = std::max(worst, tone);
   };
-  add(SummaryTone::bad, "MISSED by {}", "미달: {}");
-  add(SummaryTone::warning, "usually met by {}", "대체로 충족: {}");
-  add(SummaryTone::good, "met by {}", "충족: {}");
+  add(SummaryTone::bad, "MISSED by {}");
+  add(SummaryTone::warning, "usually met by {}");
+  add(SummaryTone::good, "met by {}");
   if (parts.empty()) return {};
-  return {{context.i18n("Objectives", "목표"), join(parts, "; "), worst}};
+  return {{context.i18n("Objectives"), join(parts, "; "), worst}};
 }
 
 }  // namespace
@@ -198,17 +191,15 @@ SummaryLines verdict_lines(const SummaryContext& context) {
     SummaryLine line = objective_line(context, o);
     // Show the topology-wide objective only if it is missed although every service meets its own.
     if (has_service_version && (line.tone != SummaryTone::bad || a_service_misses)) continue;
-    if (has_service_version)
-      line.text = i18n("for all services together: ", "모든 서비스 동시 기준: ") + line.text;
+    if (has_service_version) line.text = i18n("for all services together: ") + line.text;
     lines.push_back(std::move(line));
   }
   if (lines.empty() && !context.is_import()) {
     lines.push_back(
-        {i18n("Objectives", "목표"),
+        {i18n("Objectives"),
          context.is_for_terminal()
-             ? i18n("none; to set an SLO, add `objectives: {{availability: 99.9 %}}` to the file",
-                    "없음. 예: objectives: {{availability: 99.9 %}}")
-             : i18n("none", "없음")});
+             ? i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")
+             : i18n("none")});
   }
   return lines;
 }

@@ -224,7 +224,7 @@ TEST(KubernetesPaths, FollowCyclesOnceAndJoinTheWorkloadsOfOneService) {
                            App{.name = "new", .tier = "api"}.yaml() + App{"db"}.yaml(),
                        {.entries = {"web"}});
   expect_topology_has(result, {"through: - web - api - db workload", "members: [new-1, old-1]"});
-  EXPECT_EQ(result.summary.read.english,
+  EXPECT_EQ(result.summary.read.english(),
             "Kubernetes: 4 workloads, 4 pods, 3 dependencies; entry: web");
 }
 
@@ -481,7 +481,7 @@ TEST(KubernetesImport, OfRandomClustersLoadsWithAllChangesAndIgnoresTheOrderOfDo
 
 TEST(KubernetesRemainingRisks, NameAPodThatWaitsOutDrainsAndTheRemedy) {
   const auto risks = [](const std::string& text, const ImportOptions& options = {}) {
-    return join(import_manifests(text, options).remaining_risks, "\n", &BilingualText::english);
+    return join(import_manifests(text, options).remaining_risks, "\n", &Message::english);
   };
   const std::string store = App{.name = "store", .pod = kVolumeClaim}.yaml();
   EXPECT_TRUE(risks(store).starts_with("store waits out every node drain"));

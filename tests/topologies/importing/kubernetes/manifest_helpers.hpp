@@ -63,9 +63,8 @@ struct Reading {
 
   /// Returns the diagnostics and the "Assumed" and "Not read" lines as one text.
   std::string told() const {
-    return format_diagnostics(result) +
-           join(result.summary.assumed, "\n", &BilingualText::english) + "\n" +
-           join(result.summary.not_read, "\n", &BilingualText::english);
+    return format_diagnostics(result) + join(result.summary.assumed, "\n", &Message::english) +
+           "\n" + join(result.summary.not_read, "\n", &Message::english);
   }
   /// Returns "a*2 b*1" for two replicas of a and one of b.
   std::string workloads() const {

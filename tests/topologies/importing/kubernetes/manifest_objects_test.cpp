@@ -144,7 +144,7 @@ TEST(ManifestObjects, ListsObjectsOfOperatorsButNotHarmlessOnes) {
            object("serving.knative.dev/v1", "Service", "fn", "spec: {}") +
            object("batch/v1", "Job", "migrate", "spec: {}") +
            object("v1", "Secret", "keys", "data: {not even: yaml"));
-  EXPECT_EQ(join(reading.result.summary.not_read, "; ", &BilingualText::english),
+  EXPECT_EQ(join(reading.result.summary.not_read, "; ", &Message::english),
             "pg (kind Cluster); fn (kind Service)");
 }
 

@@ -34,11 +34,11 @@ inline std::string topology_of(const Json& document, const ImportOptions& option
 
 /// Returns the diagnostics and the English summary.
 inline std::string messages_of(const ImportResult& result) {
-  std::string out = format_diagnostics(result) + result.summary.read.english;
-  for (const BilingualText& line : result.summary.assumed)
-    out.append("\nAssumed ").append(line.english);
-  for (const BilingualText& item : result.summary.not_read)
-    out.append("\nNot read ").append(item.english);
+  std::string out = format_diagnostics(result) + result.summary.read.english();
+  for (const Message& line : result.summary.assumed)
+    out.append("\nAssumed ").append(line.english());
+  for (const Message& item : result.summary.not_read)
+    out.append("\nNot read ").append(item.english());
   return out;
 }
 

@@ -55,7 +55,8 @@ void Messages::finish() {
     result_.diagnostics.push_back({formatted.sorted().front(), warning.origin.file});
   }
   for (const auto& [english, unread] : unread_) {
-    result_.summary.not_read.push_back(Message("{} ({})", list_names(unread.names), unread.reason));
+    result_.summary.not_read.push_back(
+        Message("{} ({})", list_names(unread.names), unread.reason).in_context("not read"));
   }
 }
 
