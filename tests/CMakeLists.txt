@@ -85,7 +85,8 @@ if(NINES_GUI)  # some of its scripts drive the window
 endif()
 script_test(snapshots.failure_report snapshots/failure_report_test.py $<TARGET_FILE:nines>)
 script_test(mutation.patches_apply mutation/mutation_test.py --check)
-set_tests_properties(snapshots.failure_report mutation.patches_apply
+script_test(korean_catalogue studies/report/format/korean_catalogue_test.py)
+set_tests_properties(snapshots.failure_report mutation.patches_apply korean_catalogue
   PROPERTIES LABELS reference TIMEOUT 120)
 # Confidence intervals of generated topologies, against the exact solver.
 file(GLOB grammars CONFIGURE_DEPENDS coverage/*.rules)

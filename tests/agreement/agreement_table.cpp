@@ -96,7 +96,7 @@ void print_topology_rows(const std::string& name) {
     const StructuralAnalysis structure = analyse_structure(topology, s, {.max_cut_order = 1});
     if (!chain.exact && !structure.why_no_probabilities.empty()) continue;  // nothing to compare
     const std::string by_structure =
-        !structure.why_no_probabilities.empty() ? structure.why_no_probabilities.front()
+        !structure.why_no_probabilities.empty() ? structure.why_no_probabilities.front().english()
         : structure.is_exact() ? fmt::format("{:.10g}", structure.unavailability_low)
                                : fmt::format("{:.4g} … {:.4g}", structure.unavailability_low,
                                              structure.unavailability_high);

@@ -272,7 +272,8 @@ TEST(Agreement, StructuralAnalysisMatchesMarkovChainOnGeneratedGraphs) {
     const auto system = compile(*loaded.topology);
     const ExactSolution exact = solve_exact(*system, {});
     const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
-    ASSERT_TRUE(structure.why_no_probabilities.empty()) << structure.why_no_probabilities.front();
+    ASSERT_TRUE(structure.why_no_probabilities.empty())
+        << structure.why_no_probabilities.front().english();
     ASSERT_TRUE(structure.is_exact());
     const double u = exact.services[0].unavailability;
     ASSERT_NEAR(structure.unavailability_low, u, 1e-10 * u);

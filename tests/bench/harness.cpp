@@ -41,7 +41,7 @@ std::string read_bench_file(const std::string& name) {
 
 LazilyCompiledTopologyPtr load_yaml(const std::string& yaml) {
   const LoadResult loaded = load_topology("bench.yaml", yaml, "");
-  if (!loaded.topology) throw std::runtime_error(loaded.errors.front().message);
+  if (!loaded.topology) throw std::runtime_error(loaded.errors.front().message.english());
   return loaded.topology;
 }
 

@@ -17,6 +17,7 @@
 #include "gui/start/library_preview.hpp"
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
+#include "studies/report/format/korean.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/document/document.hpp"
@@ -62,23 +63,35 @@ std::vector<std::string> untranslated_sources(const QString& path, std::size_t& 
 }
 
 TEST_F(Korean, TranslationFilesAreComplete) {
-  for (const char* name : {"nines_ko.ts", "library_ko.ts"}) {
-    std::size_t total = 0;
-    const auto missing = untranslated_sources(
-        QString::fromStdString(nines::test::source_path("gui/translations/")) + name, total);
-    EXPECT_GT(total, 50u) << name;
-    EXPECT_TRUE(missing.empty()) << name << ": " << missing.size() << " of " << total
-                                 << " are missing, the first is: " << missing.front();
-  }
+  std::size_t total = 0;
+  const auto missing = untranslated_sources(
+      to_qstring(nines::test::source_path("gui/translations/nines_ko.ts")), total);
+  EXPECT_GT(total, 50u);
+  EXPECT_TRUE(missing.empty()) << missing.size() << " of " << total
+                               << " are missing, the first is: " << missing.front();
 }
 
-/// Collects the help, expected-value and default-source texts of a schema and its nested schemas.
+/// Expects a translation for each pattern with words in `message`, the nested ones included.
+void expect_translation(const Message& message) {
+  const auto look_up = [&](std::string_view pattern, std::string_view context) {
+    static const QRegularExpression kPlaceholder("{[^{}]*}");
+    static const QRegularExpression kLetter("[A-Za-z]");
+    if (to_qstring(std::string(pattern)).remove(kPlaceholder).contains(kLetter)) {
+      EXPECT_TRUE(report::korean_catalogue().contains({context, pattern}))
+          << "no Korean for: " << pattern << "\nin: " << message.english();
+    }
+    return pattern;
+  };
+  message.format({.translate = look_up});
+}
+
+/// Collects the help and default-source texts of nested schemas, and checks the expected values.
 void collect_schema_texts(const MapSchema& schema, std::set<const MapSchema*>& visited,
                           std::set<std::string>& out) {
   for (const Parameter& p : schema.parameters) {
     if (!p.unimplemented_feature.empty()) continue;
     out.insert(p.help);
-    out.insert(describe_expected_value(p));
+    expect_translation(describe_expected_value(p));
     if (!p.default_rationale.empty()) out.insert(p.default_rationale);
     if (p.nested_schema && visited.insert(p.nested_schema.get()).second)
       collect_schema_texts(*p.nested_schema, visited, out);
@@ -97,24 +110,12 @@ TEST_F(Korean, TranslatesEverySchemaText) {
     schema_texts.insert({policy.schema.name, policy.schema.help});
     collect_schema_texts(policy.schema, visited, schema_texts);
   }
-  QFile file(QString::fromStdString(nines::test::source_path("gui/translations/library_ko.ts")));
-  ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-  std::set<std::string> sources;
-  for (QXmlStreamReader xml(&file); !xml.atEnd();) {
-    xml.readNext();
-    if (xml.isStartElement() && xml.name() == QLatin1String("source")) {
-      sources.insert(xml.readElementText().toStdString());
-    }
-  }
   EXPECT_GT(schema_texts.size(), 300u);
-  for (const std::string& sentence : schema_texts) {
-    EXPECT_EQ(sources.count(sentence), 1u) << "no Korean for: " << sentence;
-  }
+  for (const std::string& sentence : schema_texts) expect_translation(Message(sentence));
 }
 
 TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
   window().set_language("ko");
-  // Collect the format strings of the trace lines from playing back each library topology.
   std::set<std::string> patterns;
   for (const std::string& name : library_topology_names()) {
     LoadResult loaded = load_topology_file(library_topology_path(name));
@@ -122,20 +123,11 @@ TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
     for (int i = 0; i < 400 && playback.step(); ++i) {
     }
     for (const TraceLine& line : playback.trace()) {
-      if (!line.format_string.empty()) patterns.insert(line.format_string);
-      for (const TraceLine::Argument& a : line.arguments) {
-        const QString word = QCoreApplication::translate("Story", a.text.c_str());
-        if (word != to_qstring(a.text)) continue;
-        EXPECT_TRUE(!word.contains(' ') || translate_by_template(word)) << a.text;
-      }
+      patterns.emplace(line.sentence.pattern());
+      expect_translation(line.sentence);
     }
   }
   EXPECT_GT(patterns.size(), 10u);
-  for (const std::string& pattern : patterns) {
-    if (pattern == "{}" || pattern == "{}: {}") continue;
-    const QString translated = QCoreApplication::translate("Story", pattern.c_str());
-    EXPECT_NE(translated.toStdString(), pattern);
-  }
   for (const std::string& name : library_topology_names()) {
     const LibraryTopologyDescription in_korean =
         read_library_description(QString::fromStdString(name));
@@ -166,21 +158,21 @@ TEST_F(Korean, UnsavedChangesDialogLabelsDiscardAsDontSave) {
 /// Covers every error, warning and hint that the files in tests/topologies/bad produce.
 TEST_F(Korean, TranslatesEveryDiagnostic) {
   std::size_t total = 0;
-  std::set<std::string> untranslated;
   for (const auto& entry :
        fs::directory_iterator(nines::test::source_path("tests/topologies/bad"))) {
     if (entry.path().extension() != ".yaml") continue;
     const LoadResult loaded = load_topology_file(entry.path().string());
     for (const Diagnostic& d : loaded.errors_or_warnings()) {
-      for (const std::string& message : {d.message, d.hint}) {
+      for (const Message& message : {d.message, d.hint}) {
         ++total;
-        if (!message.empty() && translate_message(message) == to_qstring(message))
-          untranslated.insert(message);
+        expect_translation(message);
+        if (!message.empty()) {
+          EXPECT_NE(to_utf8(translate_message(message)), message.english());
+        }
       }
     }
   }
   EXPECT_GT(total, 800U);
-  for (const std::string& message : untranslated) ADD_FAILURE() << "no Korean for: " << message;
 }
 
 TEST_F(Korean, TranslatesReasonsForSinglePointsOfFailure) {
@@ -188,22 +180,24 @@ TEST_F(Korean, TranslatesReasonsForSinglePointsOfFailure) {
   for (const std::string& name : library_topology_names()) {
     const LoadResult loaded = load_topology_file(library_topology_path(name));
     const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
-    for (const Spof& spof : structure.spofs) reasons.insert(spof.reason);
-    reasons.insert(structure.outage_causes_outside_analysis.begin(),
-                   structure.outage_causes_outside_analysis.end());
-    reasons.insert(structure.why_no_probabilities.begin(), structure.why_no_probabilities.end());
+    std::vector<Message> messages = structure.outage_causes_outside_analysis;
+    for (const Spof& spof : structure.spofs) messages.push_back(spof.reason);
+    for (const Message& reason : structure.why_no_probabilities) messages.push_back(reason);
+    for (const Message& message : messages) {
+      reasons.insert(message.english());
+      expect_translation(message);
+    }
   }
   EXPECT_GT(reasons.size(), 20U);
-  for (const std::string& reason : reasons)
-    EXPECT_NE(translate_message(reason), to_qstring(reason)) << reason;
-  EXPECT_EQ(translate_message("'web' has only 2 healthy members but needs 3").toStdString(),
-            "'web'에 정상 구성원이 3개 필요한데 2개만 남습니다");
+  EXPECT_EQ(
+      to_utf8(translate_message({"'{}' has only {} healthy members but needs {}", "web", 2, 3})),
+      "'web'에 정상 구성원이 3개 필요한데 2개만 남습니다");
 }
 
 /// korean_terms.txt pairs a wrong term, which must not occur, with the standard one, which must.
 TEST_F(Korean, UsesStandardTechnicalTerms) {
   std::string korean_text;
-  for (const char* folder : {"gui/translations", "studies/lessons/ko", "studies/report/lesson"}) {
+  for (const char* folder : {"gui/translations", "studies/lessons/ko", "studies/report/format"}) {
     for (const auto& entry : fs::directory_iterator(nines::test::source_path(folder))) {
       std::ifstream in(entry.path());
       korean_text += std::string(std::istreambuf_iterator<char>(in), {});
@@ -232,12 +226,12 @@ TEST_F(Korean, ChoosesParticlesByThePrecedingSound) {
                                                         {"users와(과)", "users와"},
                                                         {"서울(으)로", "서울로"},
                                                         {"부산(으)로", "부산으로"}}) {
-    EXPECT_EQ(resolve_korean_particles(QString::fromUtf8(unresolved)).toStdString(), expected);
+    EXPECT_EQ(report::resolve_korean_particles(unresolved), expected);
   }
   // The particle after a number depends on how its last digit is read aloud in Korean.
   QString digits;
   for (int n = 10; n < 20; ++n) digits += QString::fromUtf8("%1은(는) %1(으)로 ").arg(n);
-  EXPECT_EQ(resolve_korean_particles(digits).toStdString(),
+  EXPECT_EQ(report::resolve_korean_particles(to_utf8(digits)),
             "10은 10으로 11은 11로 12는 12로 13은 13으로 14는 14로 "
             "15는 15로 16은 16으로 17은 17로 18은 18로 19는 19로 ");
 }

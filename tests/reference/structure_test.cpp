@@ -46,7 +46,9 @@ AnalysedTopology load_and_analyse(const std::string& text,
   Topology topology = topology_from_yaml(text);
   StructuralAnalysis structure = analyse_structure(topology, 0, options);
   EXPECT_TRUE(structure.why_no_probabilities.empty())
-      << (structure.why_no_probabilities.empty() ? "" : structure.why_no_probabilities.front());
+      << (structure.why_no_probabilities.empty()
+              ? ""
+              : structure.why_no_probabilities.front().english());
   return {std::move(topology), std::move(structure)};
 }
 
@@ -304,7 +306,7 @@ TEST(StructuralAnalysis, ListsTheOutageCausesThatItIgnores) {
                    "")
           .empty());
   // With these settings a single failure may cause an outage by chance, which no cut set shows.
-  using Messages = std::vector<std::string>;
+  using Messages = std::vector<Message>;
   EXPECT_EQ(ignored_with("policy: active_standby, fails_on_demand: 2 %", ""),
             Messages{"'g': a failover may fail"});
   EXPECT_EQ(
@@ -316,7 +318,7 @@ TEST(StructuralAnalysis, ListsTheOutageCausesThatItIgnores) {
             Messages{"'g': failover may need an operator"});
   EXPECT_EQ(ignored_with("policy: active_active, detection: {health_check: {errs: 1 %}}", ""),
             Messages{"'g': health checks can fail on healthy members"});
-  const std::vector<std::string> raid_causes = ignored_with(
+  const Messages raid_causes = ignored_with(
       "policy: raid, level: 5, rebuild: 1h, restore: 1d, read_errors: 1e-15, disk_size: 4TB", "",
       ", destroys_data: true");
   EXPECT_EQ(std::count(raid_causes.begin(), raid_causes.end(),

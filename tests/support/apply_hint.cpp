@@ -53,7 +53,7 @@ std::vector<std::string> split_top_level(const std::string& text,
 class DiagnosticHintApplier {
  public:
   DiagnosticHintApplier(const SourceText& source, const Diagnostic& diagnostic)
-      : source_(source), diagnostic_span_(diagnostic.span), hint_(diagnostic.hint) {
+      : source_(source), diagnostic_span_(diagnostic.span), hint_(diagnostic.hint.english()) {
     Diagnostics ignored;
     root_ = parse_yaml(source, ignored);
     collect_map_entries(root_, nullptr, 0);
@@ -162,7 +162,7 @@ class DiagnosticHintApplier {
       maps.push_back(section);
     } else if (std::regex_match(target, match, std::regex("[a-z ]+ '(.*)'"))) {
       for (const NestedMapEntry& candidate : all_map_entries_) {
-        std::string problem;
+        Message problem;
         const std::vector<std::string> names =
             expand_name_range(candidate.entry->key.text, problem);
         if (candidate.depth == 1 && std::count(names.begin(), names.end(), match[1]) > 0) {
@@ -210,32 +210,33 @@ std::string explain_hint_failure(const SourceText& source, const Diagnostic& dia
   const std::vector<std::string> texts = apply_hint(source, diagnostic);
   if (texts.empty()) return "offers nothing to type";
   // Allow new errors if the hint gives only a key without its value, or only a file's first line.
-  const bool is_unknown_key = diagnostic.message.starts_with("unknown key ");
-  const bool is_first_line_hint = diagnostic.hint.starts_with("begin with ");
+  const bool is_unknown_key = diagnostic.message.english().starts_with("unknown key ");
+  const bool is_first_line_hint = diagnostic.hint.english().starts_with("begin with ");
   std::multiset<std::string> original_messages;
   for (const Diagnostic& reported : validate(source.text()))
-    original_messages.insert(reported.message);
-  original_messages.erase(original_messages.find(diagnostic.message));
+    original_messages.insert(reported.message.english());
+  original_messages.erase(original_messages.find(diagnostic.message.english()));
   std::string failure;
   std::size_t failure_count = 0;
   for (const std::string& text : texts) {
     std::multiset<std::string> unmatched = original_messages;
     for (const Diagnostic& reported : validate(text)) {
-      if (const auto it = unmatched.find(reported.message); it != unmatched.end()) {
+      if (const auto it = unmatched.find(reported.message.english()); it != unmatched.end()) {
         unmatched.erase(it);
         continue;
       }
       if (reported.is_missing_section) continue;
       if (reported.message == diagnostic.message) return "it stays\n" + text;
-      if (is_first_line_hint || (is_unknown_key && !reported.message.starts_with("duplicate key")))
+      if (is_first_line_hint ||
+          (is_unknown_key && !reported.message.english().starts_with("duplicate key")))
         continue;
-      failure = "leads to: " + reported.message + "\n" + text;
+      failure = "leads to: " + reported.message.english() + "\n" + text;
       ++failure_count;
       break;
     }
   }
   // If the hint lists names to choose from, it is enough that one of them works.
-  const bool is_list = diagnostic.hint.starts_with("one of: ");
+  const bool is_list = diagnostic.hint.english().starts_with("one of: ");
   return is_list && failure_count < texts.size() ? std::string() : failure;
 }
 

@@ -8,7 +8,14 @@
 namespace nines::report::purchase {
 namespace {
 
-const std::map<std::string_view, const char*> kKeyLabels{
+struct KeyLabel {
+  KeyLabel(const char* label, const char* label_context = "key")
+      : text(label), context(label_context) {}
+  const char* text;
+  const char* context;  ///< of its translation
+};
+
+const std::map<std::string_view, KeyLabel> kKeyLabels{
     {"mttf", "time to failure"},
     {"time_to_failure", "time to failure"},
     {"afr", "annual failure rate"},
@@ -28,7 +35,7 @@ const std::map<std::string_view, const char*> kKeyLabels{
     {"writes", "write load"},
     {"load", "load"},
     {"lasts", "duration"},
-    {"takes", "duration"},
+    {"takes", {"duration", "time taken"}},
     {"capacity", "capacity"},
     {"buy", "price"},
     {"run", "running cost"},
@@ -70,7 +77,7 @@ const std::map<std::string_view, const char*> kKeyLabels{
     {"min_replicas", "minimum replicas"},
     {"shards", "shards"},
     {"backup", "backup"},
-    {"every", "interval"},
+    {"every", {"interval", "period"}},
     {"interval", "interval"},
     {"timeout", "timeout"},
     {"connect_timeout", "connection timeout"},
@@ -218,7 +225,7 @@ const std::map<std::string_view, const char*> kKeyLabels{
 std::string key_label(const Localiser& i18n, const std::string& key) {
   const auto label = kKeyLabels.find(standard_key(key));
   return label == kKeyLabels.end() ? std::string(standard_key(key))
-                                   : i18n.in_context("key")(label->second);
+                                   : i18n.in_context(label->second.context)(label->second.text);
 }
 
 }  // namespace nines::report::purchase

@@ -120,9 +120,11 @@ std::string PurchaseReportFormatter::cases_in_100_text(const Estimate& share,
                                                        const char* context) const {
   const auto cases = [&](double count) { return i18n.in_context(context)("{}", count); };
   if (share.value < 0.005 && share.high < 0.01) return i18n("fewer than {}", cases(1));
-  if (share.value < 0.005) return i18n("at most {}", cases(std::ceil(100 * share.high)));
+  if (share.value < 0.005)
+    return i18n.in_context("estimate")("at most {}", cases(std::ceil(100 * share.high)));
   if (share.value >= 0.995 && share.low > 0.99) return i18n("more than {}", cases(99));
-  if (share.value >= 0.995) return i18n("at least {}", cases(std::floor(100 * share.low)));
+  if (share.value >= 0.995)
+    return i18n.in_context("estimate")("at least {}", cases(std::floor(100 * share.low)));
   const std::string rounded = cases(std::round(100 * share.value));
   return share.high - share.low > 0.06 ? i18n("about {}", rounded) : rounded;
 }
@@ -212,8 +214,7 @@ std::string PurchaseReportFormatter::limit_value_text(const ObjectiveResult& o) 
 
 std::string PurchaseReportFormatter::limit_text(const ObjectiveResult& o) const {
   const std::string value = limit_value_text(o);
-  return o.is_minimum ? i18n.in_context("limit")("at least {}", value)
-                      : i18n.in_context("limit")("at most {}", value);
+  return o.is_minimum ? i18n("at least {}", value) : i18n("at most {}", value);
 }
 
 bool PurchaseReportFormatter::are_all_factors_set_to_none(const CandidateDesign& design) const {

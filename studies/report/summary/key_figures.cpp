@@ -160,7 +160,8 @@ KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimat
     const double at_most = loss.write_loss_events_per_year ? incidents.high : total_losses.high;
     if (at_most > 0 && std::isfinite(at_most)) {
       figure.notes = {limit_with_confidence_level(
-          context, i18n("at most {}", event_rate_text(context, at_most, "incident")))};
+          context, i18n.in_context("estimate")("at most {}",
+                                               event_rate_text(context, at_most, "incident")))};
     }
   }
   if (incidents.value > 0)

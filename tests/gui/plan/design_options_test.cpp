@@ -30,7 +30,7 @@ LoadResult design_from_option(const std::string& yaml, DesignOption::Kind kind,
   if (!loaded.study) throw std::runtime_error(format_study_errors(loaded));
   const std::size_t index = std::min<std::size_t>(1, loaded.study->designs.size() - 1);
   LoadResult design = load_design_topology(*loaded.study, *loaded.base_topology, index);
-  if (!design.topology) throw std::runtime_error(design.errors.front().message);
+  if (!design.topology) throw std::runtime_error(design.errors.front().message.english());
   return design;
 }
 

@@ -247,7 +247,7 @@ TEST_F(ConfigurationReview, ShowsTheChangesAndCopiesThem) {
   menu->actions().front()->trigger();
   menu->close();
   const std::string code = "`" + to_utf8(QApplication::clipboard()->text()) + "`";
-  EXPECT_NE(page().review()->changes.front().change.edit.english.find(code), std::string::npos);
+  EXPECT_NE(page().review()->changes.front().change.edit.english().find(code), std::string::npos);
   click_and_wait("copy-review");
   EXPECT_TRUE(QApplication::clipboard()->text().contains(to_qstring(code)));
   EXPECT_FALSE(QApplication::clipboard()->text().contains(home_folder_));

@@ -480,10 +480,9 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
     std::vector<std::string> options;
     const std::regex option_pattern("(--[a-z]+ ('[^']*'|[^ ]+) ?)+");
     for (const Diagnostic& diagnostic : table.diagnostics) {
-      for (std::sregex_iterator
-               match(diagnostic.hint.begin(), diagnostic.hint.end(), option_pattern),
-           end;
-           match != end; ++match) {
+      const std::string hint = diagnostic.hint.english();
+      for (std::sregex_iterator match(hint.begin(), hint.end(), option_pattern), end; match != end;
+           ++match) {
         options.push_back(match->str());
       }
     }

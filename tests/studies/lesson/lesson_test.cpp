@@ -275,7 +275,7 @@ TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
         grade.rule_violation.value_or(DesignExerciseViolation{});
     EXPECT_EQ(std::pair(violation.kind, violation.offending_item_name),
               std::pair(kind, std::string(name)))
-        << to << grade.load_error;
+        << to << grade.load_error.english();
     EXPECT_FALSE(grade.is_correct);
   }
   std::string no_network = kOfficeYaml;
@@ -290,8 +290,9 @@ TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
       replace_first(replace_first(kOfficeYaml, "mttr: 4h", "mttr: 240min"), "members: web-*",
                     "min_healthy: 1, members: [web-2, web-1]");
   EXPECT_TRUE(grade_attempt(exercise, {.design_yaml = equivalent}, kNotCancelled).is_correct);
-  EXPECT_HAS(grade_attempt(exercise, {.design_yaml = "nines: 1"}, kNotCancelled).load_error,
-             "has no 'services'");
+  EXPECT_HAS(
+      grade_attempt(exercise, {.design_yaml = "nines: 1"}, kNotCancelled).load_error.english(),
+      "has no 'services'");
 }
 
 TEST_F(Lessons, StudentsSelectionOfComponentsIsGraded) {

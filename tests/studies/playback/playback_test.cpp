@@ -188,7 +188,7 @@ TEST(Playback, ComponentDoesNotRestartWithoutPower) {
   }
   std::vector<double> restarted_s;
   for (const TraceLine& line : playback.trace()) {
-    EXPECT_NE(line.format_string, "{} is repaired ({}) and restarts");
+    EXPECT_NE(line.sentence.pattern(), "{} is repaired ({}) and restarts");
     if (line.event_type == "restarted") restarted_s.push_back(line.t_s);
   }
   EXPECT_EQ(restarted_s, std::vector<double>{1130.0});
@@ -212,13 +212,15 @@ TEST(Playback, TraceTimesFailoverFromLatestFailureAndOmitsUnusedFencing) {
       120 * kDay_s);
   std::size_t durations_checked = 0;
   for (const TraceLine& line : quorum_trace) {
-    if (line.format_string.find("failed") == std::string::npos || line.event_type == "fails")
+    if (line.sentence.pattern().find("failed") == std::string::npos || line.event_type == "fails")
       continue;
-    for (const TraceLine::Argument& a : line.arguments) {
-      if (!a.duration_s) continue;
+    const auto check_duration = [&](Message::Figure figure) {
+      if (figure.unit != Message::Figure::Unit::seconds) return std::string();
       ++durations_checked;
-      EXPECT_LT(*a.duration_s, 70.0) << line.format_string;
-    }
+      EXPECT_LT(figure.value, 70.0) << line.sentence.pattern();
+      return std::string();
+    };
+    line.sentence.format({.format_figure = check_duration});
   }
   EXPECT_GE(durations_checked, 1U);
   const auto partition_trace = trace_of(
@@ -234,7 +236,7 @@ TEST(Playback, TraceTimesFailoverFromLatestFailureAndOmitsUnusedFencing) {
       2 * kDay_s);
   EXPECT_GT(partition_trace.size(), 8U);
   for (const TraceLine& line : partition_trace)
-    EXPECT_NE(line.format_string, "{} is switched off by {}");
+    EXPECT_NE(line.sentence.pattern(), "{} is switched off by {}");
 }
 
 TEST(Playback, TrafficTakesTheRemainingPath) {

@@ -63,14 +63,14 @@ std::string tiers_yaml(const std::vector<Tier>& tiers) {
 ImportResult import_of(const std::vector<Tier>& tiers, const std::vector<TierEdit>& edits) {
   ImportResult imported{.sources = {SourceText("shop.conf", "")},
                         .topology_yaml = tiers_yaml(tiers),
-                        .summary = {.read = {"tiers", "계층"}}};
+                        .summary = {.read = "tiers"}};
   for (const TierEdit& edit : edits) {
     imported.candidate_changes.push_back({.id = edit.id,
                                           .locations = {{edit.tier, "shop.conf", 7}},
-                                          .title = {edit.id, edit.id},
-                                          .finding = {edit.tier + " is weak", "약함"},
-                                          .edit = {"`" + edit.id + "`", "`" + edit.id + "`"},
-                                          .rests_on = {"a guess: one crash", "어림값"},
+                                          .title = verbatim(edit.id),
+                                          .finding = Message("{} is weak", edit.tier),
+                                          .edit = Message("`{}`", edit.id),
+                                          .rests_on = "a guess: one crash",
                                           .follows = edit.follows});
   }
   imported.topology_yaml_with = [=](const std::vector<std::string>& ids) {
@@ -144,7 +144,10 @@ TEST(Review, RanksChangesByWhatEachSavesAlone) {
                   " min  shop.conf:7  cache is weak\n", "write     `fast-cache`\n",
                   "rests on  a guess: one crash\n",
                   "second-mail (mail): 2 min; third-web (web): ", "slow-db (db): 30 min more"});
-  expect_phrases(plain_text(review, imported, Language::korean), {"요청 실패는 연간 22", "약함"});
+  Review translatable = review;
+  for (auto& reviewed : translatable.changes) reviewed.change.finding = "the client";
+  expect_phrases(plain_text(translatable, imported, Language::korean),
+                 {"요청 실패는 연간 22", "클라이언트"});
 }
 
 TEST(Review, AdvisesOnlyTheBetterOfTwoCuresForOneCause) {
@@ -353,7 +356,7 @@ TEST(Review, NamesTheObjectsOfAChangeThatAnotherChangeAlsoWrites) {
 TEST(Review, MarkdownKeepsTextFromTheInputAsText) {
   ImportResult imported =
       import_of({{"web", 10, 10}}, {{.id = "two", .tier = "web", .servers = 2}});
-  imported.candidate_changes[0].finding.english = "<img> [link](x)\n# heading";
+  imported.candidate_changes[0].finding = "<img> [link](x)\n# heading";
   imported.candidate_changes[0].locations[0].path = "a`b.conf";
   const std::string markdown =
       report::review_markdown(review_configuration(imported), imported, Language::english);

@@ -53,7 +53,8 @@ TEST(StudyHints, SuggestedFixesWorkWhenAppliedVerbatim) {
     const LoadedStudy loaded = load_study_file(folder / (name + ".yaml"));
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       // "copy the keys" is advice, not a literal edit: only the user knows which keys are meant.
-      if (diagnostic.hint.empty() || diagnostic.hint.starts_with("copy the keys ")) continue;
+      if (diagnostic.hint.empty() || diagnostic.hint.english().starts_with("copy the keys "))
+        continue;
       ++hint_count;
       EXPECT_EQ(explain_hint_failure(loaded.source, diagnostic, load_diagnostics), "")
           << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;

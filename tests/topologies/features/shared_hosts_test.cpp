@@ -28,7 +28,7 @@ LoadResult load_three_guests(const std::vector<std::string>& hosts) {
 TEST(SharedHosts, GuestsWithTheSameHostsFormOneCluster) {
   for (const auto& hosts : {std::vector<std::string>{"x-*", "x-*", "y-*"}, {"x-*", "y-*", "x-*"}}) {
     const LoadResult loaded = load_three_guests(hosts);
-    ASSERT_TRUE(loaded.topology) << loaded.errors.front().message;
+    ASSERT_TRUE(loaded.topology) << loaded.errors.front().message.english();
     const std::vector<TopologyHostCluster> clusters = find_host_clusters(*loaded.topology);
     ASSERT_EQ(clusters.size(), 2u);
     ASSERT_EQ(clusters[0].guests.size(), 2u);

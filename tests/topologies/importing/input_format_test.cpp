@@ -106,7 +106,7 @@ TEST(ConfigFolders, NameTheSkippedFilesThatMayMatter) {
   const ImportResult result = import_files({folder.path()});
   EXPECT_NE(result.topology_yaml, "");
   ASSERT_EQ(result.summary.not_read.size(), 1U);
-  EXPECT_EQ(result.summary.not_read[0].english, "compose.yaml (a Docker Compose file)");
+  EXPECT_EQ(result.summary.not_read[0].english(), "compose.yaml (a Docker Compose file)");
   // A file that the user names is meant to be read.
   EXPECT_NE(errors_of_importing({folder / "haproxy.cfg", folder / "compose.yaml"}).find("Compose"),
             std::string::npos);

@@ -53,7 +53,7 @@ TEST(Quantity, IsParsedWithItsUnit) {
 /// The hint must be valid input, and must keep the value that the user intended.
 TEST(Quantity, HintsResolveDecimalAndThousandsSeparators) {
   const auto hint = [](const char* text, Dimension dimension) {
-    const std::string all = parse_quantity(text, dimension).hint;
+    const std::string all = parse_quantity(text, dimension).hint.english();
     // skip the prefix "write "
     const std::string suggestion = all.substr(std::min<std::size_t>(all.size(), 6));
     std::string corrected = suggestion.substr(0, suggestion.find("; "));
@@ -80,7 +80,7 @@ TEST(Quantity, HintsResolveDecimalAndThousandsSeparators) {
 /// The inputs use everyday, clock and ISO 8601 notation, and the units of other programs.
 TEST(Quantity, HintsTranslateOtherNotations) {
   const auto hint = [](const char* text, Dimension dimension) {
-    const std::string all = parse_quantity(text, dimension).hint;
+    const std::string all = parse_quantity(text, dimension).hint.english();
     return all.substr(std::min<std::size_t>(all.size(), 6));  // skip the prefix "write "
   };
   for (const auto& [text, expected] : std::initializer_list<std::pair<const char*, const char*>>{
@@ -153,7 +153,7 @@ TEST(DistributionParser, ReadsBackAPrintedDistribution) {
 }
 
 TEST(DistributionParser, ReadsSamplesFromAFile) {
-  const FileReader files = [](const std::string& name, std::string&) -> std::optional<std::string> {
+  const FileReader files = [](const std::string& name, Message&) -> std::optional<std::string> {
     EXPECT_EQ(name, "disks.csv");
     return "# hours to failure\n1h\r\n3h\n\n8h\n";
   };

@@ -63,7 +63,7 @@ std::string hash_of(const std::string& text, const std::vector<std::string>& ass
 
 std::string first_hint(const std::string& text) {
   const LoadResult loaded = load_topology("test.yaml", text, {});
-  return loaded.errors.empty() ? "no error" : loaded.errors.front().hint;
+  return loaded.errors.empty() ? "no error" : loaded.errors.front().hint.english();
 }
 
 /// Stores identify a topology by its input hash, so renaming a key must not change the hash.
@@ -139,8 +139,10 @@ TEST(Spellings, AnErrorNamesTheKeyAsWritten) {
                     "services: {s: {from: users, through: g}}\nobjectives: {rpo: 5min}\n",
                     {});
   ASSERT_EQ(loaded.errors.size(), 2u);
-  EXPECT_TRUE(loaded.errors[0].message.starts_with("'need' is 2")) << loaded.errors[0].message;
-  EXPECT_TRUE(loaded.errors[1].message.starts_with("'rpo' has no")) << loaded.errors[1].message;
+  EXPECT_TRUE(loaded.errors[0].message.english().starts_with("'need' is 2"))
+      << loaded.errors[0].message.english();
+  EXPECT_TRUE(loaded.errors[1].message.english().starts_with("'rpo' has no"))
+      << loaded.errors[1].message.english();
 }
 
 TEST(Spellings, AnRpoMayBeADuration) {

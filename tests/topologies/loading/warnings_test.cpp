@@ -20,10 +20,10 @@ std::string first_warning(const std::string& text) {
     return reloaded.errors_or_warnings();
   };
   for (const Diagnostic& warning : loaded.warnings) {
-    if (warning.hint.empty() || needs_human_decision(warning.hint)) continue;
+    if (warning.hint.empty() || needs_human_decision(warning.hint.english())) continue;
     EXPECT_EQ(explain_hint_failure(loaded.source, warning, read), "") << warning.hint;
   }
-  return loaded.warnings.empty() ? "" : loaded.warnings.front().message;
+  return loaded.warnings.empty() ? "" : loaded.warnings.front().message.english();
 }
 
 TEST(Warnings, ReportAReplicaThatNoWriteReaches) {

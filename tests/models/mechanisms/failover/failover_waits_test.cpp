@@ -67,8 +67,8 @@ TEST(FenceWaitTrace, ShowsTheDetectionBeforeTheWaitAndTheFencingAfterIt) {
   std::vector<double> detected_at_s;
   std::vector<double> fenced_at_s;
   Tracer tracer(*system, [&](const TraceLine& line) {
-    if (line.format_string.starts_with("{} detects")) detected_at_s.push_back(line.t_s);
-    if (line.format_string.starts_with("{} is fenced")) fenced_at_s.push_back(line.t_s);
+    if (line.sentence.pattern().starts_with("{} detects")) detected_at_s.push_back(line.t_s);
+    if (line.sentence.pattern().starts_with("{} is fenced")) fenced_at_s.push_back(line.t_s);
   });
   Simulator simulator(*system->model, {}, {&tracer}, &tracer);
   simulator.begin_run(0);

@@ -11,7 +11,7 @@ namespace {
 
 DistributionPtr distribution_from(const std::string& text) {
   const ParsedDistribution result = parse_distribution(text, {});
-  EXPECT_TRUE(result.distribution) << result.error.message;
+  EXPECT_TRUE(result.distribution) << result.error.message.english();
   return result.distribution;
 }
 

@@ -422,7 +422,7 @@ services: {s: {from: users, through: app, depends_on: dns, ride_through: 5min}}
 )",
                                           "");
   ASSERT_EQ(loaded.errors.size(), 1u);
-  EXPECT_NE(loaded.errors[0].message.find("is down even when all components are up"),
+  EXPECT_NE(loaded.errors[0].message.english().find("is down even when all components are up"),
             std::string::npos);
 }
 

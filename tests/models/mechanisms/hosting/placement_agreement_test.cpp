@@ -87,7 +87,8 @@ TEST(PlacementTrace, NamesTheHostsThatAComponentLeavesAndMovesTo) {
       "faults: [{at: 100s, component: h-1, for: 1000s}]\n"));
   std::vector<std::string> lines;
   Tracer tracer(*system, [&](const TraceLine& line) {
-    if (line.subject == "vm") lines.push_back(line.format_string + ": " + line.detail);
+    if (line.subject == "vm")
+      lines.push_back(std::string(line.sentence.pattern()) + ": " + line.detail);
   });
   Simulator simulator(*system->model, {}, {&tracer}, &tracer);
   simulator.begin_run(0);

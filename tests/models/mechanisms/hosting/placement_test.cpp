@@ -204,7 +204,8 @@ TEST(LiveMigration, DrainsAHostWithoutDowntimeAndWaitsForRoom) {
   const LoadResult loaded =
       load_topology("test.yaml", cluster_yaml(kTwoHosts + apart, kPatching), "");
   ASSERT_EQ(loaded.warnings.size(), 1U);
-  EXPECT_TRUE(loaded.warnings[0].message.starts_with("a drain of 'h-1' may never finish"));
+  EXPECT_TRUE(
+      loaded.warnings[0].message.english().starts_with("a drain of 'h-1' may never finish"));
 }
 
 TEST(Affinity, MakesComponentsFailBackTogether) {

@@ -31,7 +31,8 @@ services:
 LoadResult load_yaml(const std::string& text) { return load_topology("t.yaml", text, {}); }
 
 std::string diagnostic_messages(const LoadResult& loaded) {
-  return join(loaded.errors_or_warnings(), "; ", &Diagnostic::message);
+  return join(loaded.errors_or_warnings(), "; ",
+              [](const Diagnostic& d) { return d.message.english(); });
 }
 
 std::string describe_diff(const LoadResult& from, const LoadResult& to) {

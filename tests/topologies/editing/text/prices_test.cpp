@@ -32,7 +32,7 @@ services:
 
 std::string purchase_prices(const EditableYamlText& edit) {
   const LoadResult loaded = load_topology("shop.yaml", edit.text(), {});
-  if (!loaded.topology) return loaded.errors.front().message;
+  if (!loaded.topology) return loaded.errors.front().message.english();
   return join(std::vector<std::string>{"web-1", "web-2", "cache", "db-1", "domain:rack"}, "|",
               [&](const std::string& name) { return price_of(*loaded.topology, name, "buy"); });
 }

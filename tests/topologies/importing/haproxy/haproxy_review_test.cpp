@@ -20,8 +20,8 @@ ImportResult import_backend(const std::string& settings, const std::string& serv
 
 TEST(HaproxyReview, SaysWhatWasReadAndAssumed) {
   const ImportResult result = import_backend("retries 1", "check");
-  EXPECT_EQ(result.summary.read.english, "HAProxy: 1 backend with 2 servers");
-  EXPECT_TRUE(result.summary.assumed.front().english.starts_with("One HAProxy"));
+  EXPECT_EQ(result.summary.read.english(), "HAProxy: 1 backend with 2 servers");
+  EXPECT_TRUE(result.summary.assumed.front().english().starts_with("One HAProxy"));
   const std::string settings = join(result.settings, "; ", [](const ConfigSetting& it) {
     return fmt::format("{} {} {}", it.object, it.key, it.value);
   });
@@ -64,7 +64,8 @@ TEST(HaproxyRemainingRisks, IncludeAHangThatTheCheckOfATcpBackendMisses) {
   const ImportResult result = import_configuration(
       "haproxy.cfg",
       "listen app\n  bind :80\n  server a 10.0.0.1:80 check\n  server b 10.0.0.2:80 check\n");
-  EXPECT_TRUE(result.remaining_risks.back().english.starts_with("the checks of app only connect"));
+  EXPECT_TRUE(
+      result.remaining_risks.back().english().starts_with("the checks of app only connect"));
 }
 
 }  // namespace

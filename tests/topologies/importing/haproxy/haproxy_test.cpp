@@ -502,7 +502,7 @@ TEST(ImportHaproxy, RejectsUnrenderedTemplates) {
         import_haproxy_text(rest + line + "\n{{ more }}\n timeout server soon\n");
     EXPECT_TRUE(result.topology_yaml.empty()) << line;
     ASSERT_EQ(result.diagnostics.size(), 1U) << line << format_import_diagnostics(rest + line);
-    EXPECT_EQ(result.diagnostics[0].message.substr(0, 41),
+    EXPECT_EQ(result.diagnostics[0].message.english().substr(0, 41),
               "the file is an unrendered template: found")
         << line;
   }
@@ -525,11 +525,11 @@ TEST(ImportHaproxy, WarnsOncePerUnsupportedFeature) {
   }
   const ImportResult result = import_haproxy_text(many);
   ASSERT_EQ(result.diagnostics.size(), 1U);
-  EXPECT_EQ(result.diagnostics[0].message.substr(0, 50),
+  EXPECT_EQ(result.diagnostics[0].message.english().substr(0, 50),
             "no server of 'b1', 'b2', 'b3' and 15 more has 'che");
   const auto warning_of = [](const std::string& text) {
     const ImportResult one = import_haproxy_text(text);
-    return one.diagnostics.size() == 1 ? one.diagnostics[0].message
+    return one.diagnostics.size() == 1 ? one.diagnostics[0].message.english()
                                        : format_import_diagnostics(text);
   };
   EXPECT_EQ(warning_of(web_config("option httpchk") + "backend old\n server x 10.0.0.9:80\n"),

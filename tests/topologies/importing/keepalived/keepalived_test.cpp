@@ -153,7 +153,7 @@ TEST(KeepalivedImport, JoinsAPairAndKeepsItsTimings) {
                      "advertisement: 500ms version: 3 priorities: [120, 110] preempt: true "
                      "preempt_delay: 30s tracks: process script_interval: 2s script_fall: 3 "));
   EXPECT_EQ(format_diagnostics(result), "");
-  EXPECT_EQ(result.summary.read.english, "keepalived: 1 virtual router on 2 hosts");
+  EXPECT_EQ(result.summary.read.english(), "keepalived: 1 virtual router on 2 hosts");
 }
 
 TEST(KeepalivedImport, TheOrderOfTheFilesDoesNotMatter) {
@@ -177,7 +177,7 @@ TEST(KeepalivedImport, AssumesThePeersOfASingleFileAndSaysSo) {
   EXPECT_TRUE(writes(result, "priorities: [80, 79, 78]"));
   EXPECT_TRUE(says(result, "the model assumes a peer"));
   EXPECT_TRUE(says(result, "only if the peer's priority differs by less"));
-  EXPECT_TRUE(has_text(result.summary.assumed.front().english, "2 more hosts"));
+  EXPECT_TRUE(has_text(result.summary.assumed.front().english(), "2 more hosts"));
 }
 
 TEST(KeepalivedImport, RefusesHostsThatIgnoreEachOther) {
@@ -262,7 +262,7 @@ TEST(KeepalivedImport, ModelsOneOfSeveralScriptsAndAddsTheWeightsOfTheOthers) {
   EXPECT_TRUE(writes(result, "[127, 117] preempt: true tracks: process script_interval: 4s"));
   EXPECT_TRUE(has_text(result.topology_yaml, "# alive\n"));
   EXPECT_TRUE(says(result, "leaves out failures of 'uplink'"));
-  EXPECT_TRUE(has_text(result.summary.not_read.front().english, "track_interface"));
+  EXPECT_TRUE(has_text(result.summary.not_read.front().english(), "track_interface"));
 }
 
 TEST(KeepalivedImport, ATrackedProcessIsDetectedAtOnceOrAfterItsDelay) {
@@ -365,7 +365,7 @@ TEST(KeepalivedImport, PrintsNoPasswordOrCommand) {
     std::string all = result.topology_yaml + format_diagnostics(result);
     for (const ConfigSetting& setting : result.settings) all += setting.value;
     for (const CandidateChange& change : result.candidate_changes)
-      all.append(change.finding.english).append(change.edit.english);
+      all.append(change.finding.english()).append(change.edit.english());
     EXPECT_FALSE(has_text(all, "hunter2")) << all;
   }
 }

@@ -382,10 +382,10 @@ TEST(KubernetesCandidateChanges, RaiseTheMinimumOfAnAutoscaler) {
   };
   expect_change_equals_edit("second-replica", with_minimum(1), with_minimum(2));
   const ImportResult result = import_manifests(with_minimum(1));
-  EXPECT_EQ(find_candidate(result, "second-replica")->edit.english,
+  EXPECT_EQ(find_candidate(result, "second-replica")->edit.english(),
             "`minReplicas: 2` in the autoscaler");
   EXPECT_EQ(find_candidate(result, "third-replica")->follows, "second-replica");
-  EXPECT_EQ(find_candidate(result, "third-replica")->edit.english,
+  EXPECT_EQ(find_candidate(result, "third-replica")->edit.english(),
             "`minReplicas: 3` and no lower `maxReplicas` in the autoscaler");
 }
 
@@ -411,7 +411,7 @@ TEST(KubernetesCandidateChanges, NameTheProbeCommandOfAKnownImage) {
           .yaml());
   const CandidateChange* const change = find_candidate(result, "tcp-probes");
   ASSERT_NE(change, nullptr);
-  EXPECT_TRUE(change->edit.english.starts_with("`exec: {command: [redis-cli, ping]}`"));
+  EXPECT_TRUE(change->edit.english().starts_with("`exec: {command: [redis-cli, ping]}`"));
   EXPECT_EQ(change->locations.at(0).line, 10U);
 }
 

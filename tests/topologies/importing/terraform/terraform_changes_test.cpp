@@ -146,7 +146,7 @@ TEST(TerraformChanges, DatabaseChangesEqualTheSameEditsByHand) {
                          with_instance(one_zone, 2, 'b'));
   const CandidateChange change = import_json(aurora.first_plan()).candidate_changes.front();
   EXPECT_EQ(change.locations.front().name, "aws_rds_cluster_instance.orders[0]");
-  EXPECT_TRUE(has(change.finding.english, "2 servers in 2 zones depend on one zone"));
+  EXPECT_TRUE(has(change.finding.english(), "2 servers in 2 zones depend on one zone"));
 }
 
 TEST(TerraformChanges, ServerChangesEqualTheSameEditsByHand) {
@@ -208,7 +208,7 @@ TEST(TerraformChanges, AllChangesTogetherLoadInAnyOrder) {
 TEST(TerraformChanges, NeverAddsAServerThatNoLoadBalancerWouldUse) {
   const ImportResult result = import_json(TestPlan().add("aws_instance.mongo").first_plan());
   EXPECT_TRUE(result.candidate_changes.empty());
-  EXPECT_TRUE(has(result.remaining_risks.front().english, "aws_instance.mongo is one server"));
+  EXPECT_TRUE(has(result.remaining_risks.front().english(), "aws_instance.mongo is one server"));
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ TEST(TerraformResources, FollowsTheReferencesOfAFirstPlan) {
   EXPECT_TRUE(has(topology, "shop: from: users through: - shop-lb - web - orders-db"));
   const ImportResult result = import_json(new_shop().first_plan());
   EXPECT_EQ(format_diagnostics(result), "");
-  EXPECT_EQ(result.summary.read.english,
+  EXPECT_EQ(result.summary.read.english(),
             "Terraform plan: 1 load balancer, 1 Auto Scaling group of 2 instances, 1 RDS instance; "
             "2 zones; "
             "entry: shop");
@@ -295,7 +295,7 @@ TEST(TerraformResources, KeepsOddNamesApart) {
              R"({"min_size": 1, "availability_zones": ["eu-north-1a"]})");
   }
   const ImportResult result = import_json(plan.state());
-  EXPECT_TRUE(has(result.summary.read.english, "14 Auto Scaling groups"));
+  EXPECT_TRUE(has(result.summary.read.english(), "14 Auto Scaling groups"));
   EXPECT_TRUE(has(flattened(result.topology_yaml), "users_2-[1..2]"));
 }
 
