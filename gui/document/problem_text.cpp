@@ -56,12 +56,13 @@ bool has_yaml_or_command(const QString& hint) {
          hint.contains("nines ") || hint.contains(" --");
 }
 
-/// Returns the YAML that `hint` says to write, or "" if the hint asks for more than that.
+/// Returns what `hint` says to write, without the remark that may follow, or "" for other hints.
 QString yaml_to_write(const Message& hint) {
+  constexpr std::string_view kPrefix = "write ";
   const std::string_view pattern = hint.pattern();
-  const bool is_only_yaml = pattern == "write {}" || pattern.starts_with("write {}; ") ||
-                            pattern.starts_with("write {}, ");
-  return is_only_yaml ? to_qstring(hint.argument(0)) : QString();
+  if (!pattern.starts_with(kPrefix)) return {};
+  const bool has_remark = pattern.starts_with("write {}; ") || pattern.starts_with("write {}, ");
+  return to_qstring(has_remark ? hint.argument(0) : hint.english().substr(kPrefix.size()));
 }
 
 }  // namespace
@@ -91,7 +92,8 @@ QString problem_hint(const LoadResult& design, const Diagnostic& problem) {
   const QString yaml = yaml_to_write(problem.hint);
   const QString key = yaml.section(": ", 0, 0);
   const QString value = yaml.section(": ", 1);
-  if (!is_key(key) || value.isEmpty() || has_any_of(value, "{}[]:;,")) return {};
+  if (!is_key(key) || value.isEmpty() || has_any_of(value, "{}[]:;,") || value.contains(" in "))
+    return {};
   return ProblemText::tr("For example, set '%1' to %2.").arg(field_label(to_utf8(key)), value);
 }
 

@@ -108,9 +108,15 @@ Message describe_expected_value(const Parameter& p) {
       return "hours of the day, like 08:00-20:00";
     case ValueType::days:
       return "a day or days of the week, like mon-fri";
-    case ValueType::tagged_names:
-      return Message("a name or a list of names of {}, or {{{}: […]}}",
-                     pluralise(p.referenced_kinds), join(p.allowed_keywords, ": […]} or {"));
+    case ValueType::tagged_names: {
+      Message forms;
+      for (const std::string& tag : p.allowed_keywords) {
+        const Message form("{{{}: […]}}", tag);
+        forms = forms.empty() ? form : Message("{} or {}", forms, form);
+      }
+      return Message("a name or a list of names of {}, or {}", pluralise(p.referenced_kinds),
+                     forms);
+    }
     case ValueType::map:
       return "a map";
     case ValueType::choice: {
@@ -504,8 +510,8 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
   if (names.kind == YamlValue::Kind::scalar) tagged.names.push_back({names.text, names.span});
   for (const YamlValue& item : names.items) {
     if (item.kind != YamlValue::Kind::scalar) {
-      return report_invalid_value(item, *tag,
-                                  Message("the name of a {}", Message(describe_kinds(p.referenced_kinds))), {});
+      return report_invalid_value(
+          item, *tag, Message("the name of a {}", Message(describe_kinds(p.referenced_kinds))), {});
     }
     tagged.names.push_back({item.text, item.span});
   }

@@ -52,10 +52,10 @@ bool is_one_of(char c, std::string_view letters) { return letters.find(c) != let
 
 /// Returns the sound in which a lower-case Latin word ends when a Korean reads it.
 FinalSound final_sound_of_latin_word(std::string_view word) {
-  // Exceptions to the last-letter rule: words read with a final consonant (앱, 인터넷, 컷), and
-  // acronyms read letter by letter (브이아이피, 티시피).
+  // Exceptions to the last-letter rule: words read with a final consonant (앱, 인터넷, 컷, 버짓),
+  // and acronyms read letter by letter (브이아이피, 티시피).
   constexpr std::array<std::string_view, 5> kAcronyms{"vip", "tcp", "udp", "isp", "ip"};
-  if (word.ends_with("app") || word.ends_with("net") || word.ends_with("cut"))
+  if (word.ends_with("app") || word.ends_with("net") || word.ends_with("cut") || word == "budget")
     return FinalSound::other_consonant;
   if (word.empty() || std::ranges::count(kAcronyms, word) > 0) return FinalSound::vowel;
   const char last = word.back();
