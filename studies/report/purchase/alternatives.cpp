@@ -70,7 +70,7 @@ std::string money_comparison_text(const PurchaseReportFormatter& p, const Candid
                                    : i18n("needs the same spending");
   const Estimate lost = monetary_losses_vs_best(p, design, 1.0);
   const Estimate avoided = monetary_losses_vs_best(p, design, -1.0);
-  // The Korean phrases above are stems, which take their ending here.
+  // In Korean the phrases above are stems, which take their ending here.
   if (p.has_priced_losses() && lost.low > 0) {
     return text + i18n(is_costlier ? " and loses {} more." : ", but loses {} more.",
                        p.rounded_money_text(lost));

@@ -66,8 +66,8 @@ class PurchaseReportFormatter {
   std::string exact_duration(double seconds) const {
     return with_non_breaking_spaces(i18n.duration(seconds));
   }
-  /// Formats a number of things, such as lost writes, to two significant digits. In Korean,
-  /// `korean_counter` follows the number.
+  /// Formats a number of things, such as lost writes, to two significant digits. The `context`
+  /// of the translation picks the counter word that follows a Korean number.
   std::string count_text(const Estimate& count, const char* context = "writes") const;
   /// Formats a probability as a number of cases out of 100: "19", "fewer than 1".
   std::string cases_in_100_text(const Estimate& share, const char* context = "") const;

@@ -57,7 +57,8 @@ TEST(StudyHints, SuggestedFixesWorkWhenAppliedVerbatim) {
         continue;
       ++hint_count;
       EXPECT_EQ(explain_hint_failure(loaded.source, diagnostic, load_diagnostics), "")
-          << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
+          << name << ": " << diagnostic.message.english()
+          << "\nhint: " << diagnostic.hint.english();
     }
   }
   EXPECT_GT(hint_count, 15U);

@@ -70,7 +70,8 @@ TEST(Hints, FixTheErrorWhenAppliedVerbatim) {
       if (diagnostic.hint.empty() || needs_manual_edit(diagnostic.hint.english())) continue;
       ++checked;
       EXPECT_EQ(explain_hint_failure(loaded.source, diagnostic, read), "")
-          << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
+          << name << ": " << diagnostic.message.english()
+          << "\nhint: " << diagnostic.hint.english();
     }
   }
   EXPECT_GT(checked, 200U);

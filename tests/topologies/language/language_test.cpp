@@ -114,7 +114,7 @@ TEST(Quantity, HintsTranslateOtherNotations) {
 
 DistributionPtr distribution_of(const std::string& text) {
   const ParsedDistribution result = parse_distribution(text, {});
-  EXPECT_TRUE(result.distribution) << text << ": " << result.error.message;
+  EXPECT_TRUE(result.distribution) << text << ": " << result.error.message.english();
   return result.distribution;
 }
 

@@ -21,7 +21,7 @@ std::string first_warning(const std::string& text) {
   };
   for (const Diagnostic& warning : loaded.warnings) {
     if (warning.hint.empty() || needs_human_decision(warning.hint.english())) continue;
-    EXPECT_EQ(explain_hint_failure(loaded.source, warning, read), "") << warning.hint;
+    EXPECT_EQ(explain_hint_failure(loaded.source, warning, read), "") << warning.hint.english();
   }
   return loaded.warnings.empty() ? "" : loaded.warnings.front().message.english();
 }

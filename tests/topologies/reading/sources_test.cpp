@@ -146,7 +146,7 @@ TEST(CataloguePart, ErrorsPointIntoTheUsersFile) {
       "  c: {kind: node, part: server-x68}");
   ASSERT_FALSE(loaded.errors.empty());
   for (const Diagnostic& error : loaded.errors)
-    EXPECT_LT(error.span.end, loaded.source.text().size()) << error.message;
+    EXPECT_LT(error.span.end, loaded.source.text().size()) << error.message.english();
   EXPECT_NE(format_diagnostics(loaded.errors, loaded.source).find("did you mean 'server-x86'?"),
             std::string::npos);
 }

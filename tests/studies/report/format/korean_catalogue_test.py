@@ -65,7 +65,7 @@ def split_arguments(code, start):
             arguments.append("")
         else:
             arguments[-1] += code[at]
-    return arguments, code[at + 1 : at + 80]
+    return arguments, code[at + 1:at + 80]
 
 
 def find_uses(path, code, literals):

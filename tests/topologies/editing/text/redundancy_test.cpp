@@ -47,7 +47,10 @@ services:
 /// Returns the design's topology, and fails the test if it has errors or warnings.
 LazilyCompiledTopologyPtr load_cleanly(const EditableYamlText& edit) {
   const LoadResult loaded = load_topology("t.yaml", edit.text(), {}, ComputeHash::no);
-  EXPECT_EQ(join(loaded.errors_or_warnings(), "; ", &Diagnostic::message), "") << edit.text();
+  EXPECT_EQ(join(loaded.errors_or_warnings(), "; ",
+                 [](const Diagnostic& d) { return d.message.english(); }),
+            "")
+      << edit.text();
   if (!loaded.topology) throw std::runtime_error("the design is invalid");
   return loaded.topology;
 }
