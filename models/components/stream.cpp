@@ -10,11 +10,7 @@ ComponentKind stream_kind() {
   kind.schema = {"stream",
                  "A replication stream: a process that sends writes to a replica over the network "
                  "links. It can have its own failure modes.",
-                 failable_component_keys()};
-  std::erase_if(kind.schema.parameters, [](const Parameter& p) {
-    return p.key == "domain" || p.key == "depends_on" || p.key == "depends_on_any" ||
-           p.key == "ride_through" || p.key == "recharge";
-  });
+                 independent_component_keys()};
   std::vector<Parameter>& keys = kind.schema.parameters;
   keys.insert(keys.begin(),
               {names("to", {NameKind::component},

@@ -8,9 +8,7 @@
 #include "engine/base/lists.hpp"
 
 namespace nines {
-namespace {
 
-/// Returns the dependencies of `host` that name a group or a component in `linked`.
 std::vector<AnyOfDependency> dependencies_across_network(const TopologyComponent& host,
                                                          const std::set<std::size_t>& linked) {
   std::vector<AnyOfDependency> clauses = host.dependencies;
@@ -22,8 +20,6 @@ std::vector<AnyOfDependency> dependencies_across_network(const TopologyComponent
   std::ranges::sort(clauses);
   return clauses;
 }
-
-}  // namespace
 
 void inherit_network_dependencies_of_hosts(Topology& topology) {
   if (!topology.has_links()) return;
@@ -74,14 +70,6 @@ void check_links_of_hosts(const Topology& topology, Diagnostics& diagnostics) {
       if (!linked.contains(h)) {
         report(host.span,
                Message("'{}' has no link, but '{}' may run on it; every host needs a link",
-                       host.name, component.name));
-      }
-      const SpecKey& reserve =
-          first_present(host.spec->dependencies.reserve, component.spec->dependencies.reserve);
-      if (reserve && !dependencies_across_network(host, linked).empty()) {
-        report(reserve.key_span,
-               Message("'ride_through' is not supported here: '{}' hosts '{}' and has dependencies "
-                       "across the network; move those and 'ride_through' to the hosted component",
                        host.name, component.name));
       }
       if (runs_on.moves.is(true) &&

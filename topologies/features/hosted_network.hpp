@@ -1,10 +1,17 @@
 // Hosted components in a topology with links: they use the links of their current host.
 #pragma once
 
+#include <set>
+#include <vector>
+
 #include "topologies/document/topology.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
+
+/// Returns the dependencies of `host` that name a group or a component in `linked`.
+std::vector<AnyOfDependency> dependencies_across_network(const TopologyComponent& host,
+                                                         const std::set<std::size_t>& linked);
 
 /// Gives each hosted component the dependencies that its hosts reach over the network, such as a
 /// SAN. The component then stops working while its current host has no path to them.

@@ -10,6 +10,7 @@
 
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "models/services/service.hpp"
+#include "topologies/features/hosted_network.hpp"
 
 namespace nines {
 namespace {
@@ -77,6 +78,29 @@ void check_ride_through_of(const std::string& name, const DependencySpec& spec,
   diagnostics.add_error(spec.reserve.value_span,
                         "with 'recharge', 'ride_through' must be a fixed time",
                         write_hint("10min"));
+}
+
+/// A guest inherits the network dependencies of its hosts, but a reserve cannot move with it.
+void check_ride_through_of_hosts(const Topology& topology, Diagnostics& diagnostics) {
+  if (!topology.has_links()) return;
+  const std::set<std::size_t> linked = topology.link_endpoints();
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
+  for (const TopologyComponent& guest : topology.components) {
+    if (guest.index_in_name_range > 0) continue;
+    for (const std::size_t h : guest.candidate_hosts) {
+      const TopologyComponent& host = topology.components[h];
+      const SpecKey& reserve =
+          first_present(host.spec->dependencies.reserve, guest.spec->dependencies.reserve);
+      if (!reserve || dependencies_across_network(host, linked).empty() ||
+          !reported.insert(reserve.key_span.begin).second)
+        continue;
+      diagnostics.add_error(
+          reserve.key_span,
+          Message("'ride_through' is not supported here: '{}' hosts '{}' and has dependencies "
+                  "across the network; move those and 'ride_through' to the hosted component",
+                  host.name, guest.name));
+    }
+  }
 }
 
 /// True if `ref` is the catalogue's UPS, or has the word "ups" or "battery" in its name.
@@ -242,6 +266,7 @@ void check_ride_through_keys(const Topology& topology, Diagnostics& diagnostics)
   }
   for (const TopologyService& service : topology.services)
     check_ride_through_of(service.name, service.spec.dependencies, diagnostics);
+  check_ride_through_of_hosts(topology, diagnostics);
 }
 
 void warn_about_endless_batteries(const Topology& topology, Diagnostics& diagnostics) {

@@ -208,15 +208,20 @@ Asset component_asset(const ComponentSpec& component) {
   return asset;
 }
 
+std::vector<Parameter> independent_component_keys() {
+  return {table("failures", failure_mode_schema(), "Failure modes of the component, by name."),
+          quantity("age", Dimension::duration, "Age of the component when a run starts.")
+              .by_default("0s", "a run starts with all components new"),
+          random_time_key("restart",
+                          "Time from the end of a repair until the component is up again. The "
+                          "component does not age during the restart."),
+          map_of("cost", component_cost_schema(), "Costs of one component.")};
+}
+
 std::vector<Parameter> failable_component_keys() {
-  return with_reserve_keys(
-      {table("failures", failure_mode_schema(), "Failure modes of the component, by name."),
-       quantity("age", Dimension::duration, "Age of the component when a run starts.")
-           .by_default("0s", "a run starts with all components new"),
-       random_time_key("restart",
-                       "Time from the end of a repair until the component is up again. The "
-                       "component does not age during the restart."),
-       tagged_names_key("domain", {NameKind::domain}, {"spread"},
+  std::vector<Parameter> keys = independent_component_keys();
+  const std::vector<Parameter> dependency_keys = with_reserve_keys(
+      {tagged_names_key("domain", {NameKind::domain}, {"spread"},
                         "Failure domains that contain the component. If you give a list, the "
                         "component is in all of those domains. With `{spread: […]}`, the "
                         "components of a range such as `web-[1..4]` are assigned to the listed "
@@ -228,8 +233,9 @@ std::vector<Parameter> failable_component_keys() {
            "components and groups. Links, network devices and domains need no such path."),
        dependency_key("depends_on_any",
                       "Redundant dependencies, such as two power feeds: at least one of these "
-                      "components, groups or domains must be up."),
-       map_of("cost", component_cost_schema(), "Costs of one component.")});
+                      "components, groups or domains must be up.")});
+  keys.insert(keys.end() - 1, dependency_keys.begin(), dependency_keys.end());  // `cost` is last
+  return keys;
 }
 
 std::vector<Parameter> serving_component_keys() {

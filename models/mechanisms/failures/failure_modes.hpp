@@ -35,7 +35,9 @@ FailureSpec induced_failure_mode(std::string name, std::string downtime_category
 Asset asset_from_cost(const CostSpec& cost, const Field<double>& price);
 Asset component_asset(const ComponentSpec& component);
 
-/// Returns the keys of every component that can fail: `failures`, `age`, `restart` and so on.
+/// Returns the keys of every component that can fail: `failures`, `age`, `restart` and `cost`.
+std::vector<Parameter> independent_component_keys();
+/// Returns those keys, and the keys for domains and dependencies.
 std::vector<Parameter> failable_component_keys();
 /// Returns `failable_component_keys()` plus the keys of a server: `capacity`, `maxconn` and so on.
 std::vector<Parameter> serving_component_keys();
