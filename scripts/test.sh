@@ -6,7 +6,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
-  lasting_states_1 lasting_states_2 lasting_combinations regression_check
+  lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers
   ubsan_engine ubsan_studies ubsan_gui threads fuzz)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
@@ -91,7 +91,7 @@ sanitized='engine|topologies'
 quick_tests() {
   timed "build: optimised" build_optimised
   timed "statistics, studies, commands, GUI, installation" \
-    suite build/release -LE "$sanitized|long" -E _NOT_BUILT
+    suite build/release -LE "$sanitized|long|servers" -E _NOT_BUILT
   # That of threads is mostly one file: by itself it would leave a core idle.
   build tsan blocks_tests --preset tsan &
   local of_threads=$!
@@ -126,7 +126,7 @@ long_part() {
     statistics) optimised -L "$statistics" -LE agreement -E '_NOT_BUILT|^RareEvent' ;;
     agreement) optimised -L agreement ;;
     rare_events) optimised -L experiments -R ^RareEvent ;;
-    commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install|survival" ;;
+    commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install|survival|servers" ;;
     stores) optimised -L survival ;;
     intervals)
       optimised -L long -E '_NOT_BUILT|RareEventCoverage|UndersampledCoverage'
@@ -139,6 +139,10 @@ long_part() {
     lasting_states_1) cached_coverage lasting_states --cases 150 ;;
     combinations_2 | lasting_states_2) cached_coverage "${1%_2}" ;;
     install) optimised -L install ;;
+    real_servers)
+      need servers
+      build release nines --preset release
+      suite build/release -L servers ;;
     ubsan_engine) with_ubsan sanitized_tests "$sanitized" ;;
     ubsan_studies)
       with_ubsan "study_tests cli_tests lesson_tests" 'studies|cli'

@@ -182,6 +182,11 @@ set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 TIMEOUT 3
 script_test(haproxy reference/haproxy_test.py
   $<TARGET_FILE:nines>)
 set_tests_properties(haproxy PROPERTIES LABELS reference TIMEOUT 300 COST 200)
+# Lost writes, against a program that follows each write, and against Redis and PostgreSQL.
+script_test(every_write reference/every_write_test.py $<TARGET_FILE:nines>)
+set_tests_properties(every_write PROPERTIES LABELS reference TIMEOUT 600)
+script_test(real_servers reference/real_data_loss_test.py $<TARGET_FILE:nines>)
+set_tests_properties(real_servers PROPERTIES LABELS servers TIMEOUT 900)
 # What the scripts do on a machine that installs updates.
 script_test(packages install/packages_test.sh
   ${PROJECT_SOURCE_DIR})

@@ -321,6 +321,10 @@ FluidId ModelBuilder::add_fluid(FluidSpec spec) {
   return FluidId(static_cast<std::uint32_t>(model_.fluids.size() - 1));
 }
 
+void WatchList::add_mode(FailureModeId mode) {
+  if (std::ranges::count(failure_modes, mode) == 0) failure_modes.push_back(mode);
+}
+
 void WatchList::add_signal(SignalId signal) {
   if (signal == kNone<SignalId>) return;
   if (std::count(signals.begin(), signals.end(), signal) == 0) signals.push_back(signal);

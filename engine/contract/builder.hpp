@@ -68,6 +68,8 @@ struct WatchList {
 
   /// Adds `signal` unless it is kNone or already listed.
   void add_signal(SignalId signal);
+  /// Adds `mode` unless it is already listed.
+  void add_mode(FailureModeId mode);
 };
 
 /// Names of modes, timers and reactions seed their random streams, so `build` rejects duplicates.

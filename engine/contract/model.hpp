@@ -56,6 +56,11 @@ class StateView {
   virtual double numeric_output(SignalFunctionId, std::size_t i) const = 0;
   /// Returns the rate last set for a fluid. Unlike the level, it is part of the discrete state.
   double inflow_per_s(FluidId id) const { return state().fluids[index(id)].inflow_per_s(); }
+  /// Returns the level at `time_s` of a fluid that only rises linearly. Only for observers.
+  double observed_level(FluidId id, double time_s) const {
+    const FluidState& fluid = state().fluids[index(id)];
+    return fluid.level + fluid.slope_per_s * (time_s - fluid.updated_at_s);
+  }
 
   [[gnu::always_inline]] bool is_up(ComponentId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->down_reason_counts[index(id)] == 0
@@ -182,6 +187,10 @@ class ReactionContext : public StateView {
   /// Starts a timer that fires when the fluid reaches `level`: at once if it is already there,
   /// never if it does not get there. The time is recomputed whenever the flow changes.
   virtual void fire_timer_at_level(FluidId, double level, TimerId) = 0;
+
+  /// Returns the level of a fluid without a window. The exact solver rejects a model that calls it,
+  /// and the event is not cached, so use it only for rare decisions.
+  virtual double level_of(FluidId) = 0;
 
   // Periodic events that are computed instead of simulated. The exact solver needs every event.
   /// Empties a linear fluid at every multiple of `period_s` from now on, after the events of that

@@ -137,6 +137,7 @@ class Simulator final : public ReactionContext {
   void raise_level(FluidId, FluidId amount_source, FluidId cap) override;
   void lower_level(FluidId, FluidId amount_source, bool never_goes_negative) override;
   void fire_timer_at_level(FluidId, double level, TimerId) override;
+  double level_of(FluidId) override;
   bool try_reset_periodically(FluidId, double period_s) override;
   std::optional<double> time_for_skipping_s() const override;
   void skip_ahead(TimerId, double elapsed_s) override;

@@ -303,6 +303,10 @@ void Simulator::lower_level(FluidId id, FluidId amount_source, bool) {
   set_level(id, state_.fluids[index(id)].level - state_.fluids[index(amount_source)].level);
 }
 
+double Simulator::level_of(FluidId id) {
+  return level_at(state_.fluids[index(id)], model_.fluids[index(id)], state_.now_s);
+}
+
 void Simulator::fire_timer_at_level(FluidId id, double level, TimerId timer) {
   const EventSourceId source = model_.event_source(timer);
   ScheduledEvent& s = state_.scheduled_events[index(source)];

@@ -22,6 +22,10 @@ class Simulator::TransitionRecorder final : public ReactionContext {
     return simulator_.numeric_output(id, i);
   }
   std::size_t choose(std::span<const double> weights) override;
+  double level_of(FluidId fluid) override {
+    record_.is_repeatable = false;
+    return simulator_.level_of(fluid);
+  }
   std::optional<double> time_for_skipping_s() const override {
     record_.is_repeatable = false;
     return simulator_.time_for_skipping_s();

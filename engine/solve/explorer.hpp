@@ -125,6 +125,7 @@ class StateSpaceExplorer final : public ReactionContext {
   void scale_level(FluidId, double factor) override;
   void raise_level(FluidId, FluidId source_fluid, FluidId cap) override;
   void lower_level(FluidId, FluidId source_fluid, bool never_goes_negative) override;
+  double level_of(FluidId) override;
   void fire_timer_at_level(FluidId, double level, TimerId) override;
 
  private:

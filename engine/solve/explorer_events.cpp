@@ -425,6 +425,12 @@ void StateSpaceExplorer::lower_level(FluidId id, FluidId source_fluid, bool neve
   add_fraction_of_source_level(id, source_fluid, -1.0);
 }
 
+double StateSpaceExplorer::level_of(FluidId id) {
+  throw NotMarkovian({{model_.fluids[index(id)].name, "",
+                       "is compared with another continuous quantity, as when a restore chooses "
+                       "the newest of several backups"}});
+}
+
 void StateSpaceExplorer::add_fraction_of_source_level(FluidId id, FluidId source_fluid,
                                                       double fraction) {
   require_in_module(modules_.element_of(id));

@@ -9,6 +9,7 @@
 #include "gui/compare/design_changes.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/estimate/data_loss.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
@@ -402,11 +403,22 @@ class SideBySideLayout {
         continue;
       add_rules();
       y_ = add_measure_row(page_, y_, width_, designs_, *d);
+      if (measure == ComparedMeasure::lost_writes_per_year) add_write_latency_row();
     }
     add_text_row(Comparing::tr("Largest cause"),
                  {format_largest_downtime_cause(designs_[0], before),
                   format_largest_downtime_cause(designs_[1], after)},
                  FontSize::large);
+  }
+
+  /// Shows what synchronous replication costs, beside the writes that it saves.
+  void add_write_latency_row() {
+    const std::optional<Estimate> before = write_latency_s(designs_[0].result->estimates, service_);
+    const std::optional<Estimate> after = write_latency_s(designs_[1].result->estimates, service_);
+    if (!before || !after || format_duration(before->value) == format_duration(after->value))
+      return;
+    add_text_row(Comparing::tr("Write latency"),
+                 {format_duration(before->value), format_duration(after->value)}, FontSize::large);
   }
 
   PaintedPage& page_;

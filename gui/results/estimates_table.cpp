@@ -73,6 +73,7 @@ const std::map<QString, const char*> kMeasureLabels{
     {"experiments", QT_TRANSLATE_NOOP("Measures", "chaos experiments")},
     {"members", QT_TRANSLATE_NOOP("Measures", "mean member count")},
     {"pauses", QT_TRANSLATE_NOOP("Measures", "member pauses")},
+    {"unrecoverable_losses", QT_TRANSLATE_NOOP("Measures", "losses of all data and backups")},
     {"releases_undone", QT_TRANSLATE_NOOP("Measures", "deployments rolled back")},
     {"switchovers", QT_TRANSLATE_NOOP("Measures", "planned switchovers")},
     {"time_at_risk", QT_TRANSLATE_NOOP("Measures", "time one failure away from an outage")},

@@ -231,6 +231,10 @@
         <translation>최대 원인</translation>
     </message>
     <message>
+        <source>Write latency</source>
+        <translation>쓰기 지연 시간</translation>
+    </message>
+    <message>
         <source>%1 nines</source>
         <translation>%1 나인</translation>
     </message>
@@ -551,6 +555,10 @@
     <message>
         <source>member pauses</source>
         <translation>구성원 일시 정지</translation>
+    </message>
+    <message>
+        <source>losses of all data and backups</source>
+        <translation>데이터와 백업의 전체 유실</translation>
     </message>
     <message>
         <source>deployments rolled back</source>

@@ -121,6 +121,10 @@ struct CompiledComponent {
   bool is_switch = false;        ///< forwards within one network segment
   bool direct_attached = false;  ///< storage without a link, which all its users reach
   std::vector<CompiledFailureMode> failure_modes;
+  /// The modes that destroy its data: its own, and those of the domains that contain it.
+  std::vector<FailureModeId> data_loss_modes;
+  /// False once its reserve has run out, if that stops it in an orderly way; otherwise kNone.
+  SignalId reserve_before_shutdown = kNone<SignalId>;
   std::vector<const CompiledComponent*> depends_on;  ///< other components that `usable` reads
   std::vector<const CompiledGroup*> depends_on_groups;
   std::vector<CompiledAnyOf> network_dependencies;  ///< dependencies to reach over the network
@@ -128,16 +132,31 @@ struct CompiledComponent {
   std::vector<CompiledAnyOf> called_dependencies;
 };
 
-/// A source of writes to a group. With a workload, the rate per second is the numeric output
-/// `served_rate_index` of `rate_source`. Without one, it is 1/s while `service_available` is true.
+/// A source of writes to a group. With a workload, the rate per second is `write_share` of the
+/// numeric output `served_rate_index` of `rate_source`. Without one, it is 1/s while
+/// `service_available` is true.
 struct WriteSource {
   SignalFunctionId rate_source = kNone<SignalFunctionId>;
   std::size_t served_rate_index = 0;
-  /// Index of the numeric output that gives the rate of writes that reach only former primaries.
-  std::size_t former_primary_rate_index = 0;
+  /// Index of the numeric output that gives the rate of requests that reach only former primaries.
+  std::optional<std::size_t> former_primary_rate_index = {};
   SignalId service_available = kNone<SignalId>;
   double offered_per_s = 0.0;
-  double write_share = 1.0;  ///< fraction of the served requests that are writes
+  double write_share = 1.0;  ///< fraction of the served requests that are writes to the group
+  /// True if the service routes requests to the group's members. False if it has no workload, or
+  /// only depends on the group.
+  bool is_routed() const { return former_primary_rate_index.has_value(); }
+};
+
+/// A backup of a group, and the state of the component, domain or group that keeps it.
+struct CompiledBackup {
+  BackupSpec spec;
+  SignalId is_working = kNone<SignalId>;  ///< false while no backups are taken; kNone: always
+  std::vector<FailureModeId> destroying_modes = {};
+  SignalId keeper_has_data = kNone<SignalId>;  ///< only if a group keeps it, and can lose its data
+  bool can_be_destroyed() const {
+    return !destroying_modes.empty() || keeper_has_data != kNone<SignalId>;
+  }
 };
 
 /// A group is available while `min_healthy` members are, and all `availability_conditions` hold.
@@ -290,7 +309,16 @@ struct CompiledGroup {
     MeasureId lost_writes = kNone<MeasureId>;  ///< acknowledged writes; kNone: not tracked
     MeasureId data_losses = kNone<MeasureId>;  ///< losses of all replicas; kNone: cannot happen
     std::vector<WriteSource> writes = {};
-    bool unbounded_loss = false;     ///< no backup, so a total loss takes every write ever made
+    /// Losses of all replicas that no backup survives, which violate any RPO; kNone: cannot happen.
+    MeasureId unrecoverable_losses = kNone<MeasureId>;
+    SignalId has_data = kNone<SignalId>;  ///< false while all replicas are lost; kNone: never
+    bool unbounded_loss = false;          ///< a total loss can take every write ever made
+    /// Counters of writes, of which `share` will be lost, and so counts as lost when a run ends.
+    struct DoomedWrites {
+      FluidId writes{};
+      double share = 1.0;
+    };
+    std::vector<DoomedWrites> doomed = {};
     bool loses_split_writes = true;  ///< writes that reach only a former primary are lost
     double max_mean_lag_s = 0.0;     ///< mean lag of the slowest replica
     /// True if any source has a workload, so that lost writes can be counted.
@@ -299,7 +327,7 @@ struct CompiledGroup {
     }
   };
   std::optional<ReplicationMeasures> replication_measures;
-  SignalId backups_running = kNone<SignalId>;  ///< false while no backups are made; kNone: always
+  std::vector<CompiledBackup> backups;
   /// Tracks the writes in flight when a primary or leader fails: their outcome is in doubt.
   struct InFlightWrites {
     MeasureId leader_failures{};
@@ -370,6 +398,9 @@ struct PolicyInputs {
   std::vector<SignalId> witness_reachable;  ///< by member; kNone: always reachable
   /// By member: true while it can use all of `failover_depends_on`. Empty: there is no such key.
   std::vector<SignalId> reaches_failover_dependencies;
+  /// By member: true while it reaches what writes to the group as a dependency. Empty or kNone:
+  /// always.
+  std::vector<SignalId> reaches_writer;
   /// [i][level][j]: member j can fence member i with that level. Empty: no fence devices.
   std::vector<std::vector<std::vector<SignalId>>> fencing_levels;
   /// By member: true while it reaches a majority of the primaries of all shards. Empty: they do not

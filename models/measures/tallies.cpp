@@ -73,7 +73,8 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
       write_sources_by_signal_[source.service_available].emplace_back(row, reader.source);
     } else {
       add_rate_reader(source.rate_source, source.served_rate_index, reader);
-      add_rate_reader(source.rate_source, source.former_primary_rate_index, reader);
+      if (source.is_routed())
+        add_rate_reader(source.rate_source, *source.former_primary_rate_index, reader);
     }
     tally.rates_per_s.push_back(0.0);
     tally.old_primary_per_s.push_back(0.0);
@@ -83,6 +84,10 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
   }
   if (compiled.data_losses != kNone<MeasureId>) {
     binding_by_measure_[index(compiled.data_losses)] = {EventBinding::Event::data_loss, row, 0};
+  }
+  if (compiled.unrecoverable_losses != kNone<MeasureId>) {
+    binding_by_measure_[index(compiled.unrecoverable_losses)] = {
+        EventBinding::Event::unrecoverable_loss, row, 0};
   }
   write_tally_by_group_[g] = row;
   write_tallies_.push_back(std::move(tally));
@@ -105,8 +110,7 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::InFlightWrites& in_
   InDoubtCommitTally commits;
   commits.group_index = g;
   for (const WriteSource& source : in_flight.writes) {
-    // A service without a workload has no response time, so it has no writes in flight.
-    if (source.rate_source == kNone<SignalFunctionId>) continue;
+    if (!source.is_routed()) continue;  // the group's response time is unknown
     const RateReader reader{RateReader::Tally::in_doubt_commits, commit_tallies_.size(),
                             commits.sources.size()};
     add_rate_reader(source.rate_source, source.served_rate_index, reader);
@@ -230,9 +234,11 @@ void GroupAndSessionObserver::read_rates(const RateReader& reader, double t_s,
   }
   WriteLossTally& tally = write_tallies_[reader.row];
   const WriteSource& writes = tally.compiled->writes[reader.source];
-  const double served_per_s = numbers[writes.served_rate_index];
+  const double served_per_s = writes.write_share * numbers[writes.served_rate_index];
   const double old_primary_per_s =
-      tally.compiled->loses_split_writes ? numbers[writes.former_primary_rate_index] : 0.0;
+      tally.compiled->loses_split_writes && writes.is_routed()
+          ? writes.write_share * numbers[*writes.former_primary_rate_index]
+          : 0.0;
   if (tally.rates_per_s[reader.source] == served_per_s &&
       tally.old_primary_per_s[reader.source] == old_primary_per_s)
     return;
@@ -378,13 +384,12 @@ void GroupAndSessionObserver::record_write_loss(WriteLossTally& tally, bool is_t
   const double t_s = snapshot.time_s;
   for (QueueTally& queue : queue_tallies_) {
     if (queue.group_index != tally.group_index) continue;
-    queue.advance(t_s);  // the whole backlog is lost
-    queue.backlog = 0.0;
+    queue.advance(t_s);
+    queue.backlog = amount < queue.backlog * (1.0 - 1e-9) ? queue.backlog - amount : 0.0;
   }
   if (!in_measurement_window_ || !(amount > 0)) return;
   if (is_total_data_loss) {
     tally.data_losses += 1.0;
-    if (tally.compiled->lost_writes == kNone<MeasureId>) tally.total_losses_at_s.push_back(t_s);
     return;
   }
   if (tally.current_loss_at_s != t_s) flush_current_loss(tally);
@@ -468,6 +473,10 @@ void GroupAndSessionObserver::on_reward(const ObserverRunView& snapshot, Measure
     case EventBinding::Event::data_loss:
       return record_write_loss(write_tallies_[binding.tally_index],
                                binding.event == EventBinding::Event::data_loss, snapshot, amount);
+    case EventBinding::Event::unrecoverable_loss:
+      if (in_measurement_window_)
+        write_tallies_[binding.tally_index].unrecoverable_losses_at_s.push_back(snapshot.time_s);
+      return;
     case EventBinding::Event::lost_sessions:
       return record_session_loss(session_tallies_[binding.tally_index], snapshot.time_s, amount);
     default:
@@ -537,7 +546,7 @@ void GroupAndSessionObserver::flush_write_loss_totals(double t_s, RunsSummary& s
     add_nonzero(sums.total_data_losses, tally.data_losses);
     tally.lost = tally.loss_events = tally.data_losses = tally.recovery_point_sum_s = 0.0;
     tally.losses.clear();
-    tally.total_losses_at_s.clear();
+    tally.unrecoverable_losses_at_s.clear();
     tally.loss_sizes.clear();
     tally.recovery_points_s.clear();
   }
@@ -564,7 +573,7 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
     } else {
       std::ranges::for_each(merge_split_brain_losses(tally), check);
     }
-    for (const double t_s : tally.total_losses_at_s) check({t_s, kUnlimited, kUnlimited});
+    for (const double t_s : tally.unrecoverable_losses_at_s) check({t_s, kUnlimited, kUnlimited});
   }
   for (const std::vector<std::size_t>& rows : write_tally_indices_per_service_) {
     std::vector<std::vector<WriteLoss>> by_group;
@@ -584,6 +593,12 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
 }
 
 void GroupAndSessionObserver::stop_counting(const ObserverRunView& snapshot, RunsSummary& summary) {
+  for (WriteLossTally& tally : write_tallies_) {
+    for (const auto& [writes, share] : tally.compiled->doomed) {
+      record_write_loss(tally, false, snapshot,
+                        share * snapshot.state.observed_level(writes, snapshot.time_s));
+    }
+  }
   in_measurement_window_ = false;
   flush_failover_totals(snapshot.time_s, summary);
   for (InDoubtCommitTally& commits : commit_tallies_) {

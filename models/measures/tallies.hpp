@@ -63,6 +63,7 @@ class GroupAndSessionObserver final : public Observer {
       sessions_open,
       lost_writes,
       data_loss,
+      unrecoverable_loss,
       leader_failed,
       extra_measure
     };
@@ -121,8 +122,8 @@ class GroupAndSessionObserver final : public Observer {
     double current_loss_at_s = kNoTime;           ///< kNoTime: the loss has been flushed
     EventSourceId origin = kNone<EventSourceId>;  ///< root fault of the current loss
     using Loss = WriteLoss;
-    std::vector<Loss> losses;               ///< all losses of this run
-    std::vector<double> total_losses_at_s;  ///< for a RAID array, whose writes are not tracked
+    std::vector<Loss> losses;  ///< all losses of this run
+    std::vector<double> unrecoverable_losses_at_s;
     /// Start and end of each split brain. All losses within one interval form a single incident.
     std::vector<std::pair<double, double>> split_intervals;
     QuantileSketch loss_sizes, recovery_points_s;

@@ -553,7 +553,7 @@ std::vector<Parameter> active_active_keys() {
         names("backup", {NameKind::member},
               "Backup members, used only while all other members are marked down. If there are "
               "several, only the first available one serves (HAProxy Configuration Manual, "
-              "`backup`)."),
+              "`backup`). Accepts patterns such as `spare-*`."),
         fail_open_key(), check_dependencies_key(), retries,
         keyword("redispatch", keywords_of(Redispatch{}),
                 "Which retries go to a different member instead of the failed one. `never`: none. "

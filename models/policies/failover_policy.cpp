@@ -369,8 +369,8 @@ std::vector<Parameter> active_role_keys() {
                          "Whether a recovered member takes the active role back. It does so only "
                          "if it is listed in `members` before the member that is now active.")
                      .by_default("none",
-                                 "`pcs cluster setup` sets `resource-stickiness` to 1, so a "
-                                 "resource stays where it is running"));
+                                 "with a `resource-stickiness` of 1, as on RHEL 9, Pacemaker "
+                                 "leaves a resource where it is running"));
   keys.push_back(
       random_time_key("failback_after",
                       "Time a recovered member must stay up before failback. With `failback: "

@@ -1,6 +1,7 @@
 #include "models/policies/group_validator.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace nines {
 
@@ -10,8 +11,14 @@ const std::vector<FailureSpec>& MemberFacts::failure_modes() const {
 }
 
 bool MemberFacts::can_lose_data() const {
-  return std::ranges::any_of(failure_modes(),
+  return is_in_destructive_domain ||
+         std::ranges::any_of(failure_modes(),
                              [](const FailureSpec& mode) { return mode.destroys_data.is(true); });
+}
+
+bool GroupFacts::gets_writes() const {
+  return gets_writes_as_dependency ||
+         std::ranges::any_of(traffic, &ServiceTrafficFacts::has_writes);
 }
 
 bool GroupFacts::can_lose_data() const {
@@ -69,6 +76,21 @@ void GroupValidator::check_witness() const {
     report(spec().witness.value_span, Message("'{}' is a {}; it cannot vote", witness.name,
                                               Message(witness.kind->schema.name)));
   }
+}
+
+void GroupValidator::check_disk_lag(const ReplicationSpec& replication) const {
+  if (!replication.disk_lag.has_value_or_is_invalid()) {
+    report_no_effect(replication.buffered_in, "'disk_lag' is not set",
+                     write_hint("disk_lag: uniform(0s 1s)"));
+  } else if (replication.disk_lag && !std::isfinite(replication.disk_lag->mean())) {
+    report(replication.disk_lag.value_span, "'disk_lag' must be finite",
+           "write uniform(0s 5min); without any persistence, set destroys_data instead");
+  }
+}
+
+void GroupValidator::report_needless_backups(const Message& reason, const Message& hint) const {
+  report_no_effect(spec().backup, reason, hint);
+  if (!spec().backups.empty()) report_no_effect(spec().backups, reason, hint);
 }
 
 void GroupValidator::check_resync_keys(const ReplicationSpec& replication) const {

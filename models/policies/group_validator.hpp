@@ -23,12 +23,13 @@ struct MemberFacts {
   const ComponentSpec* stream = nullptr;  ///< its `stream` component; null if it has none
   /// Name of an earlier group with the same policy and this member, or empty.
   std::string earlier_group_with_same_policy = {};
-  bool is_cascading_replica = false;  ///< replicates from another replica, not from the primary
+  bool is_cascading_replica = false;      ///< replicates from another replica, not from the primary
+  bool is_in_destructive_domain = false;  ///< a failure of one of its domains destroys data
   bool has_network_dependency = false;
   bool is_group() const { return spec == nullptr; }
   bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
   const std::vector<FailureSpec>& failure_modes() const;
-  /// True if one of the member's failure modes has `destroys_data`.
+  /// True if a failure mode of the member, or of one of its domains, has `destroys_data`.
   bool can_lose_data() const;
 };
 
@@ -60,11 +61,13 @@ struct GroupFacts {
   std::optional<MemberFacts> witness;
   std::vector<std::string> parent_groups;  ///< names of the groups that contain this one
   std::vector<ServiceTrafficFacts> traffic;
-  bool is_networked = false;  ///< the topology has links
+  bool gets_writes_as_dependency = false;  ///< see `written_dependencies`
+  bool is_networked = false;               ///< the topology has links
   /// Every member depends on a component or group across the network.
   bool has_network_dependency = false;
   bool has_dedicated_heartbeat_links = false;  ///< the heartbeat settings name links with `over`
   bool can_lose_data() const;
+  bool gets_writes() const;
   bool has_member(const std::string& member_name) const;
 };
 
@@ -98,6 +101,9 @@ class GroupValidator {
   void check_witness() const;
   /// Checks that `resync` and `data` are either both set or both absent.
   void check_resync_keys(const ReplicationSpec& replication) const;
+  void check_disk_lag(const ReplicationSpec& replication) const;
+  /// Reports `backup` and `backups` in a group that cannot lose its data.
+  void report_needless_backups(const Message& reason, const Message& hint) const;
   /// Checks `detection` and the failover keys that depend on it.
   void check_detection() const;
   /// Checks the size limits, schedule and utilisation target under `scaling`.

@@ -1,53 +1,76 @@
-// Multi-primary policy: every member takes writes and replicates them to the others. Writes taken
-// while members cannot replicate may conflict, and conflicting writes are lost.
+// Multi-primary policy: every member takes writes and replicates them to the others. Writes that
+// were not replicated may conflict, or be destroyed with their member.
 #include <memory>
 
-#include "models/declarations/title.hpp"
+#include "engine/base/lists.hpp"
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/replication/conflicts.hpp"
-#include "models/mechanisms/write_rate.hpp"
+#include "models/mechanisms/replication/durability.hpp"
+#include "models/policies/hints.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
 
 namespace nines {
 namespace {
 
-void prepare_multi_primary(CompiledGroup& group, ModelBuilder& model) {
+void prepare_multi_primary(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
   group.needs_could_serve_signals = true;
-  group.replication_measures.emplace(
-      CompiledGroup::ReplicationMeasures{model.add_measure(group.name + "/lost writes")});
+  if (members_can_lose_data(group)) {
+    group.policy_data =
+        std::make_shared<DurabilityConfig>(prepare_durability(group, spec, TimeField(), model));
+  } else {
+    group.replication_measures = {model.add_measure(group.name + "/lost writes")};
+  }
+  if (spec.replication->has_lag())
+    group.replication_measures->max_mean_lag_s = spec.replication->stream.lag->mean();
 }
 
-void add_write_conflict_reaction(CompiledGroup& group, const PolicyInputs& inputs,
+void add_multi_primary_reactions(CompiledGroup& group, const PolicyInputs& inputs,
                                  const GroupSpec& spec, ModelBuilder& model) {
-  WriteConflictConfig config;
-  WatchList watches;
-  config.write_sources = group.replication_measures->writes = inputs.write_sources;
-  watch_write_rate(watches, inputs.write_sources);
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    const CompiledGroup::Member& member = group.members[m];
-    WriteConflictConfig::Member member_config;
-    member_config.usable = member.usable;
-    member_config.could_serve = inputs.member_could_serve[m];
-    if (member.active != kNone<VariableId>) {
-      member_config.in_rotation = member.active;
-      watches.variables.push_back(member_config.in_rotation);
-    }
-    if (member.feed.stream != nullptr) member_config.stream_usable = member.feed.stream->usable;
-    if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
-    member_config.has_unreplicated_writes =
-        model.add_variable({group.name + "/" + member.name() + "/took writes apart", 0, 1, 0});
-    for (const SignalId signal :
-         {member_config.usable, member_config.could_serve, member_config.stream_usable})
-      watches.add_signal(signal);
-    for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
-    config.members.push_back(std::move(member_config));
+  group.replication_measures->writes = inputs.write_sources;
+  add_write_conflict_reaction(group, inputs, *spec.replication, model);
+  if (!group.policy_data) return;
+  auto& durability = *static_cast<DurabilityConfig*>(group.policy_data.get());
+  durability.is_multi_primary = durability.acknowledges_early = true;
+  add_durability_reaction(group, std::move(durability), inputs, spec, model);
+  group.policy_data.reset();
+}
+
+void check_multi_primary_data_loss(const GroupValidator& validator) {
+  const GroupSpec& s = validator.spec();
+  const GroupFacts& group = validator.group();
+  if (!s.replication) return;
+  if (!group.can_lose_data()) {
+    const char* const reason = "no member has a failure mode that destroys data";
+    validator.report_needless_backups(reason, destroys_data_hint(group));
+    for (const SpecKey& key :
+         SpecKeys{s.replication->data_bytes, s.replication->resync_bytes_per_s})
+      validator.report_no_effect(key, reason, destroys_data_hint(group));
+    return;
   }
-  config.conflicting_write_fraction = *spec.replication->conflicts;
-  config.writes_during_partition = model.add_fluid(
-      {group.name + "/written apart", 0.0, std::numeric_limits<double>::infinity(), 0.0});
-  config.lost_writes = group.replication_measures->lost_writes;
-  model.add_reaction(group.name + "#conflicts", make_write_conflict_tracker(std::move(config)),
-                     std::move(watches));
+  validator.check_resync_keys(*s.replication);
+  if (group.members.size() <= WriteHolders::kMaxMembers) return;
+  validator.report(s.members.value_span,
+                   Message("group '{}' has {} members; a multi_primary group whose members can "
+                           "lose their data can have at most {}",
+                           group.name, group.members.size(), WriteHolders::kMaxMembers));
+}
+
+Parameter multi_primary_replication_key() {
+  std::vector<Parameter> keys{
+      quantity("conflicts", Dimension::fraction,
+               "While the members cannot replicate to each other, they keep accepting "
+               "writes. This key sets the fraction of those writes that conflict. "
+               "Conflicting writes are lost when replication resumes.")
+          .required(),
+      random_time_key(
+          "lag",
+          "Age of the oldest write that a member has not yet sent to the others. If the "
+          "member fails, these writes conflict when it returns, or are destroyed with "
+          "its data. Default: writes are sent at once.")};
+  append(keys, resync_keys());
+  return map_of("replication", std::move(keys), "How the primaries exchange their writes.")
+      .required();
 }
 
 /// Reports stream keys that have no effect: between primaries only a stream's failures matter.
@@ -70,36 +93,32 @@ Policy multi_primary_policy() {
   Policy policy = active_active_policy();
   policy.schema.name = "multi_primary";
   policy.schema.help = "All members accept writes and replicate them to each other.";
-  policy.schema.parameters.push_back(
-      map_of("replication",
-             {quantity("conflicts", Dimension::fraction,
-                       "While the members cannot replicate to each other, they keep accepting "
-                       "writes. This key sets the fraction of those writes that conflict. "
-                       "Conflicting writes are lost when replication resumes.")
-                  .required()},
-             "Settings for write conflicts between primaries.")
-          .required());
+  policy.schema.parameters.push_back(multi_primary_replication_key());
+  // Here `backup` means a copy of the data, not the load balancer's spare members.
   std::erase_if(policy.schema.parameters, [](const Parameter& p) { return p.key == "backup"; });
+  append(policy.schema.parameters, backup_keys());
+  policy.extra_measures.push_back(&kUnrecoverableLossesPerYear);
   const Policy base_policy = policy;
   policy.needs_reactions = {};
   policy.has_symmetric_members = {};  // conflicts depend on specific pairs of members
-  policy.uses_replication_streams = true;
+  policy.stores_data = policy.uses_replication_streams = true;
   policy.can_lose_writes = [](const GroupFacts&) { return true; };
   policy.validate = [base_policy](const GroupValidator& validator) {
     base_policy.validate(validator);
     validator.require_multiple_replicas();
     check_inter_primary_streams(validator);
+    check_multi_primary_data_loss(validator);
   };
   policy.has_peer_traffic = [](const GroupSpec&) { return true; };
   policy.needs_separate_read_group = [](const GroupSpec&, std::size_t) { return true; };
   policy.prepare = [base_policy](CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
+    prepare_multi_primary(group, spec, model);
     base_policy.prepare(group, spec, model);
-    prepare_multi_primary(group, model);
   };
   policy.add_reactions = [base_policy](CompiledGroup& group, const PolicyInputs& inputs,
                                        const GroupSpec& spec, ModelBuilder& model) {
     if (base_policy.has_reactions(spec)) base_policy.add_reactions(group, inputs, spec, model);
-    add_write_conflict_reaction(group, inputs, spec, model);
+    add_multi_primary_reactions(group, inputs, spec, model);
   };
   return policy;
 }

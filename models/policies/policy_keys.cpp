@@ -107,17 +107,35 @@ std::vector<Parameter> shard_keys() {
                 "again. Default: all members.")};
 }
 
-Parameter backup_key() {
-  return map_of(
-      "backup",
-      {random_time_key("every", "Interval between backups.").required(),
-       random_time_key("restore", "Time to restore the latest backup.").required().allow_crew(),
-       names("by", {NameKind::component},
-             "Component that takes the backups. No backups are taken while it is down, so the "
-             "latest backup gets older.")
-           .single_name()},
-      "Backup settings. If all replicas lose their data, the group is restored from the latest "
-      "backup. Writes made since that backup are lost.");
+std::vector<Parameter> disk_lag_keys() {
+  return {random_time_key(
+              "disk_lag",
+              "Age of the oldest acknowledged write that a member has not yet written to disk. A "
+              "crash loses these writes, unless a member that has them takes over. For a flush "
+              "every second, write `uniform(0s 1s)`. Default: a write is on disk before it is "
+              "acknowledged."),
+          keyword("buffered_in", keywords_of(WriteBuffer{}),
+                  "Where writes wait during `disk_lag`. With `process`, the default, every crash "
+                  "loses them. With `page_cache`, they survive a crash of the process, but not a "
+                  "`silent` failure or a loss of power.")};
+}
+
+std::vector<Parameter> backup_keys() {
+  const std::vector<Parameter> keys{
+      random_time_key("every", "Interval between backups.").required(),
+      random_time_key("restore", "Time to restore the latest backup.").required().allow_crew(),
+      names("by", {NameKind::component, NameKind::group, NameKind::domain},
+            "Component, group or domain that takes and keeps the backups. No backups are taken "
+            "while it is down, so the latest backup gets older. A failure that destroys its data "
+            "destroys the backups. Default: nothing can destroy them.")
+          .single_name()};
+  return {map_of("backup", keys,
+                 "Backup settings. If all replicas lose their data, the group is restored from the "
+                 "latest backup. Writes made since that backup are lost."),
+          table("backups",
+                std::make_shared<MapSchema>(MapSchema{"backup", "One backup of a group.", keys}),
+                "Further backups, by name, with the keys of `backup`. A restore uses the newest "
+                "backup that has survived.")};
 }
 
 }  // namespace nines

@@ -16,7 +16,10 @@ std::vector<Parameter> failover_keys(std::string help);
 Parameter min_healthy_key(std::string default_text);
 /// Returns `resync` and `data`, which together give the duration of a full resync.
 std::vector<Parameter> resync_keys();
-Parameter backup_key();
+/// Returns `disk_lag` and `buffered_in`, which say what a crash loses.
+std::vector<Parameter> disk_lag_keys();
+/// Returns `backup` and `backups`.
+std::vector<Parameter> backup_keys();
 /// Returns the votes of each member: the values of `votes`, or 1 each.
 std::vector<int> member_votes(const GroupSpec& group, std::size_t members);
 /// Returns the sum of all votes, including that of a witness.

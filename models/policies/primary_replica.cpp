@@ -7,7 +7,9 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/failover/detection.hpp"
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/load/sessions.hpp"
 #include "models/mechanisms/replication/backups.hpp"
 #include "models/mechanisms/replication/min_replicas.hpp"
@@ -129,6 +131,7 @@ ReplicationConfig::Member prepare_replica(const CompiledGroup& group, CompiledGr
   const int members = static_cast<int>(group.members.size());
   const bool is_primary = &member == group.members.data();
   ReplicationConfig::Member member_config;
+  member_config.component = member.component;
   member_config.usable = member.usable;
   member_config.can_lead = !is_never_promoted(spec, member.name());
   const ReplicationMode mode = *stream.mode;
@@ -177,9 +180,8 @@ ReplicationConfig::Member prepare_replica(const CompiledGroup& group, CompiledGr
   member_config.upstream = member.feed.source_member;
   member.feed.backlog = member_config.backlog;
   member.feed.unsent_writes = member_config.unsent;
-  if (member.component == nullptr) return member_config;
+
   for (const CompiledFailureMode& m : member.component->failure_modes) {
-    if (m.destroys_data) member_config.data_loss_modes.push_back(m.id);
     if (m.symptom == CompiledFailureMode::FailureSymptom::hangs)
       member_config.hang_modes.push_back(m.id);
   }
@@ -262,23 +264,15 @@ void add_replication_variables(ReplicationConfig& config, const std::string& gro
   config.primary_failure_count = model.add_measure(group + "/primary failed");
 }
 
-/// Sets up the restore after a total loss of data. Without `backup` the group restarts empty.
-void add_backup(CompiledGroup& group, ReplicationConfig& config, const GroupSpec& spec,
-                ModelBuilder& model) {
-  config.writes_since_backup =
-      model.add_fluid({group.name + "/since the backup", 0.0, kInfinite, 0.0});
-  const bool has_backup = spec.backup.has_value();
-  group.replication_measures->unbounded_loss = !has_backup;
-  if (!has_backup) {
-    config.backup_restore_time = model.add_distribution(deterministic(0.0));
-    return;
+void prepare_unflushed_writes(const CompiledGroup& group, ReplicationConfig& config,
+                              const ReplicationSpec& replication, ModelBuilder& model) {
+  config.disk_lag = model.add_distribution(*replication.disk_lag);
+  config.write_buffer = replication.buffered_in.value_or(WriteBuffer::process);
+  for (ReplicationConfig::Member& member : config.members) {
+    const std::string prefix = group.name + "/" + member.component->name;
+    member.unflushed = add_write_counter(prefix + "/unflushed", model, config.disk_lag);
+    member.has_crashed = model.add_variable({prefix + "/crashed", 0, 1, 0});
   }
-  const BackupSpec& backup_settings = *spec.backup;
-  config.backups =
-      BackupSchedule(config.writes_since_backup, model.add_distribution(*backup_settings.every),
-                     group.backups_running, model);
-  config.backup_restore_time = model.add_distribution(*backup_settings.restore);
-  group.longest_mean_recovery_delay_s = backup_settings.restore->mean();
 }
 
 /// Adds the group that reads use. Reads need no acknowledgement, and with `reads: any` no primary.
@@ -309,6 +303,15 @@ void add_read_group(CompiledGroup& group, ReplicationConfig& config, const Group
   }
 }
 
+void require_min_replicas(CompiledGroup& group, ReplicationConfig& config, ModelBuilder& model) {
+  for (CompiledGroup::Member& member : group.members) {
+    const VariableId accepts_writes =
+        model.add_variable({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
+    config.accepts_writes.push_back(model.nonzero_signal(accepts_writes));
+    member.conditions.push_back(config.accepts_writes.back());
+  }
+}
+
 void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
   group.min_healthy = 1;
   group.policy_data = std::make_shared<ReplicationConfig>();
@@ -328,8 +331,7 @@ void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelB
     return std::ranges::any_of(config.members, predicate);
   };
   using Replica = ReplicationConfig::Member;
-  const bool can_lose_data =
-      any_member([](const Replica& replica) { return !replica.data_loss_modes.empty(); });
+  const bool can_lose_data = members_can_lose_data(group);
   const bool resync_takes_time = replication.data_bytes && replication.resync_bytes_per_s;
   const double longest_lag_s = rank_replicas_by_lag(group, spec, config, model);
   config.members_can_lose_data = can_lose_data || resync_takes_time;
@@ -347,8 +349,7 @@ void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelB
   config.empty_primary_wipes_replicas =
       can_lose_data && config.promotes_standby && replicas_resync_from_empty_primary(group, spec);
   apply_stale_promotion_setting(config, spec, lag_limit_s, model);
-  config.resync_time = model.add_distribution(deterministic(
-      resync_takes_time ? *replication.data_bytes / *replication.resync_bytes_per_s : 0.0));
+  config.resync_time = model.add_distribution(deterministic(replication.full_resync_s()));
   if (any_member([](const Replica& replica) { return replica.can_fall_back; })) {
     config.async_fallback_delay =
         model.add_distribution(deterministic(replication.degrade_after_s.value_or(10.0)));
@@ -359,9 +360,11 @@ void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelB
   group.replication_measures->loses_split_writes = config.promotes_standby;
   group.replication_measures->max_mean_lag_s = longest_lag_s;
   group.in_flight_writes = {config.primary_failure_count};
-  if (can_lose_data) add_backup(group, config, spec, model);
+  if (replication.has_disk_lag()) prepare_unflushed_writes(group, config, replication, model);
+  if (can_lose_data)
+    group.replication_measures->has_data = model.nonzero_signal(config.any_member_has_data);
   const double wait_s =
-      std::max(group.longest_mean_recovery_delay_s, model.distribution(config.resync_time).mean());
+      std::max(model.distribution(config.resync_time).mean(), longest_mean_restore_s(spec));
   prepare_failover(group, spec, 1, model);
   group.longest_mean_recovery_delay_s = std::max(group.longest_mean_recovery_delay_s, wait_s);
   group.downtime_phases.push_back(
@@ -369,14 +372,7 @@ void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelB
   group.downtime_phases.push_back(
       {model.nonzero_signal(config.any_member_has_data), DowntimePhase::restore});
   add_read_group(group, config, spec, model);
-  if (replication.min_replicas && !config.in_sync_set) {
-    for (CompiledGroup::Member& member : group.members) {
-      const VariableId accepts_writes =
-          model.add_variable({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
-      config.accepts_writes.push_back(model.nonzero_signal(accepts_writes));
-      member.conditions.push_back(config.accepts_writes.back());
-    }
-  }
+  if (replication.min_replicas && !config.in_sync_set) require_min_replicas(group, config, model);
   prepare_write_conditions(group, config, spec, model);
 }
 
@@ -385,8 +381,8 @@ void add_replica_ack_conditions(CompiledGroup& group, const PolicyInputs& inputs
   require_acknowledgements(group, replication_config(group), inputs, spec, model);
 }
 
-void add_replication_timers(CompiledGroup& group, const GroupSpec& spec, ReplicationConfig& config,
-                            WatchList& watches, ModelBuilder& model) {
+void add_replication_timers(CompiledGroup& group, ReplicationConfig& config, WatchList& watches,
+                            ModelBuilder& model) {
   config.end_of_instant_timer = model.add_timer(group.name + "/copies settle");
   config.zero_delay = model.add_distribution(deterministic(0.0));
   if (config.async_fallback_delay != kNone<DistributionId>) {
@@ -399,13 +395,35 @@ void add_replication_timers(CompiledGroup& group, const GroupSpec& spec, Replica
         model.add_timer(group.name + "/allow stale",
                         Message("a lagging replica of {} may now be promoted", group.name));
   }
-  config.backups.add_timer_and_watches(group.name, watches, model);
-  if (config.backup_restore_time != kNone<DistributionId>) {
-    config.restore_timer = model.add_timer(group.name + "/restored",
-                                           Message("{} is restored from backup", group.name));
-    const std::string crew = spec.backup ? spec.backup->restore.crew : "";
-    group.add_crew_task(crew, config.restore_timer, config.backup_restore_time);
+  if (!members_can_lose_data(group)) return;
+  config.backups =
+      Backups(group, {.timer_description = Message("{} is restored from backup", group.name)},
+              watches, model);
+}
+
+void add_replica_timers(const CompiledGroup& group, const CompiledGroup::Member& member,
+                        ReplicationConfig::Member& replica, ModelBuilder& model) {
+  const std::string prefix = group.name + "/" + member.name();
+  if (std::isfinite(replica.max_writes_per_s)) {
+    replica.catch_up_timer = model.add_timer(
+        prefix + "/caught up", Message("{} of {} has caught up", member.name(), group.name));
   }
+  if (replica.is_fresh != kNone<VariableId>) {
+    replica.staleness_timer = model.add_timer(
+        prefix + "/too stale",
+        Message("{} of {} is too far behind to serve reads", member.name(), group.name));
+  }
+  if (replica.lag_exceeded != kNone<VariableId>) {
+    replica.lag_limit_timer = model.add_timer(
+        prefix + "/grows old",
+        Message("{} of {} is too far behind to be promoted", member.name(), group.name));
+  }
+  replica.resync_timer = model.add_timer(
+      prefix + "/copied", Message("{} of {} is resynchronised", member.name(), group.name));
+  if (replica.mode != SyncMode::periodic) return;
+  replica.snapshot_timer = model.add_timer(prefix + "/snapshot");
+  replica.transfer_timer = model.add_timer(
+      prefix + "/shipped", Message("a snapshot of {} reaches {}", group.name, member.name()));
 }
 
 void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
@@ -420,47 +438,30 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs, con
   group.replication_measures->writes = group.in_flight_writes->writes = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
   watch_former_primary_rate(watches, inputs.write_sources);
+  // For routed requests, the observers count the writes of a split brain themselves.
+  if (!inputs.reaches_writer.empty() &&
+      std::ranges::none_of(inputs.write_sources, &WriteSource::is_routed))
+    group.replication_measures->doomed.push_back({config.rival_primary_writes});
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     ReplicationConfig::Member& member_config = config.members[m];
-    const std::string prefix = group.name + "/" + member.name();
-
     member_config.could_serve = inputs.member_could_serve[m];
     member_config.is_active = member.active;
     member_config.failover_state = member.failover_state;
     member_config.is_superseded = member.superseded;
     if (member.feed.stream != nullptr) member_config.stream_usable = member.feed.stream->usable;
     if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
-    for (const SignalId signal :
-         {member_config.usable, member_config.could_serve, member_config.stream_usable})
+    if (!inputs.reaches_writer.empty()) member_config.reaches_writer = inputs.reaches_writer[m];
+    for (const SignalId signal : {member_config.usable, member_config.could_serve,
+                                  member_config.stream_usable, member_config.reaches_writer})
       watches.add_signal(signal);
     for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
     for (const VariableId cell :
          {member_config.is_active, member_config.failover_state, member_config.is_superseded})
       watches.variables.push_back(cell);
-    for (const FailureModeId mode : member_config.data_loss_modes)
-      watches.failure_modes.push_back(mode);
-    if (std::isfinite(member_config.max_writes_per_s)) {
-      member_config.catch_up_timer = model.add_timer(
-          prefix + "/caught up", Message("{} of {} has caught up", member.name(), group.name));
-    }
-    if (member_config.is_fresh != kNone<VariableId>) {
-      member_config.staleness_timer = model.add_timer(
-          prefix + "/too stale",
-          Message("{} of {} is too far behind to serve reads", member.name(), group.name));
-    }
-    if (member_config.lag_exceeded != kNone<VariableId>) {
-      member_config.lag_limit_timer = model.add_timer(
-          prefix + "/grows old",
-          Message("{} of {} is too far behind to be promoted", member.name(), group.name));
-    }
-    member_config.resync_timer = model.add_timer(
-        prefix + "/copied", Message("{} of {} is resynchronised", member.name(), group.name));
-    if (member_config.mode == SyncMode::periodic) {
-      member_config.snapshot_timer = model.add_timer(prefix + "/snapshot");
-      member_config.transfer_timer = model.add_timer(
-          prefix + "/shipped", Message("a snapshot of {} reaches {}", group.name, member.name()));
-    }
+    watch_data_loss(watches, *member.component);
+    if (config.disk_lag != kNone<DistributionId>) watch_crashes(watches, *member.component);
+    add_replica_timers(group, member, member_config, model);
     options.log_replay_s.push_back(stream_of(member, spec).replay_s.value_or(0.0));
     options.is_promotable.push_back(model.nonzero_signal(member_config.is_promotable));
     if (config.members_can_lose_data)
@@ -469,7 +470,7 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs, con
   }
   options.stays_active_without_data = config.empty_primary_wipes_replicas;
   add_write_condition_timers(group, config, inputs, spec, watches, model);
-  add_replication_timers(group, spec, config, watches, model);
+  add_replication_timers(group, config, watches, model);
   model.add_reaction(group.name + "#replication", make_replication(std::move(config)),
                      std::move(watches));
   group.policy_data.reset();
@@ -538,8 +539,9 @@ Policy primary_replica_policy() {
   keys.push_back(quantity("max_staleness", Dimension::duration,
                           "Maximum time by which a replica may be behind and still serve reads. "
                           "Requires `reads: any`. Default: no limit."));
-  keys.push_back(backup_key());
+  append(keys, backup_keys());
   for (Parameter& p : active_role_keys()) keys.push_back(std::move(p));
+  policy.extra_measures = {&kUnrecoverableLossesPerYear};
   policy.prepare = prepare_primary_replica;
   policy.add_network_conditions = add_replica_ack_conditions;
   policy.add_reactions = add_replica_reactions;

@@ -75,6 +75,7 @@ class ReplicationStreamValidator {
     check_log_retention();
     check_lossy_switchover();
     validator_.check_resync_keys(replication_);
+    validator_.check_disk_lag(replication_);
   }
 
  private:
@@ -490,7 +491,7 @@ void check_primary_replica(const GroupValidator& validator) {
   if (!validator.group().can_lose_data()) {
     const char* const reason = "no member has a failure mode that destroys data";
     const Message hint = destroys_data_hint(validator.group());
-    validator.report_no_effect(s.backup, reason, hint);
+    validator.report_needless_backups(reason, hint);
     if (s.replication) validator.report_no_effect(s.replication->empty_primary, reason, hint);
   }
   if (s.detects_by(DetectionMethod::vrrp)) {

@@ -112,9 +112,8 @@ void add_drop_timers(const CompiledGroup& group, std::size_t m, const Replicatio
   if (set.max_lag != kNone<DistributionId>)
     replica.lag_timer = model.add_timer(prefix + "/dropped for lag", description);
   replica.symptom_classifier = SymptomClassifier(member, detection);
-  for (const FailureModeId mode : replica.symptom_classifier.failure_modes()) {
-    if (std::ranges::count(watches.failure_modes, mode) == 0) watches.failure_modes.push_back(mode);
-  }
+  for (const FailureModeId mode : replica.symptom_classifier.failure_modes())
+    watches.add_mode(mode);
   for (const SignalId signal : replica.symptom_classifier.domain_and_host_signals())
     watches.add_signal(signal);
   replica.not_leaving = member.component->not_leaving;
@@ -133,6 +132,10 @@ void add_in_sync_set_timers(const CompiledGroup& group, ReplicationConfig& confi
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     if (config.members[m].set_membership != kNone<VariableId>)
       add_drop_timers(group, m, replication, detection, set, watches, model);
+  }
+  for (std::size_t m = 0; m < inputs.reaches_failover_dependencies.size(); ++m) {
+    set.members[m].reaches_arbiter = inputs.reaches_failover_dependencies[m];
+    watches.add_signal(set.members[m].reaches_arbiter);
   }
   const bool has_witness = inputs.witness != nullptr;
   if (!(spec.quorum.is(true) || has_witness) || spec.goes_on.is(true)) return;

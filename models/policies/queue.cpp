@@ -5,6 +5,7 @@
 #include <limits>
 #include <memory>
 
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/write_rate.hpp"
 #include "models/policies/policy.hpp"
@@ -20,13 +21,15 @@ constexpr double kResumeFreeShare = 0.01;
 /// Tracks the backlog, which grows with acknowledged writes and drains into the downstream groups.
 ///
 /// Every usable member holds the backlog. A member that was down is missing it until it syncs with
-/// a member that has it, or the queue empties. The backlog is lost when the last member that
-/// holds it loses its data.
+/// a member that has it, or the queue empties. A write is lost when the last member that holds
+/// it loses its data.
 class WriteQueue final : public Reaction {
  public:
   struct Member {
     SignalId usable{};
-    VariableId holds_all_queued_writes{};        ///< the member holds every queued write
+    VariableId holds_all_queued_writes{};  ///< the member holds every queued write
+    /// The newest writes, which it lacks; may exceed the backlog. kNone: it is never the last copy.
+    FluidId missed_writes = kNone<FluidId>;
     std::vector<FailureModeId> data_loss_modes;  ///< failure modes that destroy the member's data
   };
   struct Config {
@@ -61,6 +64,12 @@ class WriteQueue final : public Reaction {
     if (context.inflow_per_s(config_.backlog) != in_per_s - out_per_s)
       context.set_flow_rate(config_.backlog, in_per_s - out_per_s);
     update_is_empty_flag(context, why, in_per_s - out_per_s);
+    for (const Member& member : config_.members) {
+      if (member.missed_writes == kNone<FluidId>) continue;
+      const bool holds_all = context.variable(member.holds_all_queued_writes) != 0;
+      if (holds_all) context.set_level(member.missed_writes, 0.0);
+      set_inflow(context, member.missed_writes, holds_all ? 0.0 : in_per_s);
+    }
     if (!std::isfinite(config_.capacity)) return;
     const bool has_space = context.variable(config_.has_space) != 0;
     const TimerId next_timer = has_space ? config_.full_timer : config_.resume_timer;
@@ -80,28 +89,45 @@ class WriteQueue final : public Reaction {
     bool holder_wiped = false;
     bool holder_remains = false;
     for (const Member& member : config_.members) {
-      const bool destroyed =
-          std::any_of(member.data_loss_modes.begin(), member.data_loss_modes.end(),
-                      [&](FailureModeId mode) { return context.has_failed(mode); });
+      const bool destroyed = is_being_destroyed(context, member.data_loss_modes);
+      if (destroyed && member.missed_writes != kNone<FluidId>) {
+        context.set_level(member.missed_writes, 0.0);
+        context.raise_level(member.missed_writes, config_.backlog);
+      }
       holder_wiped =
           holder_wiped || (destroyed && context.variable(member.holds_all_queued_writes) != 0);
       if (destroyed) context.set(member.holds_all_queued_writes, 0);
       holder_remains = holder_remains || context.variable(member.holds_all_queued_writes) != 0;
     }
     if (!holder_wiped || holder_remains) return;
-    context.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, config_.backlog});
-    context.set_level(config_.backlog, 0.0);
     if (std::isfinite(config_.capacity)) {
       context.cancel(config_.full_timer);  // the timer may be due at this very instant
       context.cancel(config_.resume_timer);
       context.set(config_.has_space, 1);
     }
+    if (try_keep_older_writes(context)) return;
+    context.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, config_.backlog});
+    context.set_level(config_.backlog, 0.0);
     if (config_.is_empty != kNone<VariableId>) {
       context.cancel(config_.empty_timer);
       context.set(config_.is_empty, 1);
     }
     // Every member holds the now empty backlog.
     for (const Member& member : config_.members) context.set(member.holds_all_queued_writes, 1);
+  }
+  /// If a member that is down still has a part of the backlog, loses only the rest.
+  bool try_keep_older_writes(ReactionContext& context) const {
+    if (config_.members.front().missed_writes == kNone<FluidId>) return false;
+    const auto missed = [&](const Member& m) { return context.level_of(m.missed_writes); };
+    const Member& best = *std::ranges::min_element(config_.members, {}, missed);
+    if (missed(best) >= context.level_of(config_.backlog) * (1.0 - 1e-9)) return false;
+    context.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, best.missed_writes});
+    context.lower_level(config_.backlog, best.missed_writes, true);
+    for (const Member& member : config_.members) {
+      if (&member != &best) context.lower_level(member.missed_writes, best.missed_writes, true);
+    }
+    context.set(best.holds_all_queued_writes, 1);
+    return true;
   }
   /// Updates `is_empty`. While the queue is empty, every member counts as holding the backlog.
   void update_is_empty_flag(ReactionContext& context, WakeReason why, double growth_per_s) const {
@@ -141,14 +167,12 @@ class WriteQueue final : public Reaction {
 void prepare_queue(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
   const double infinite = std::numeric_limits<double>::infinity();
   group.min_healthy = *spec.min_healthy;
-  bool can_lose_data = false;
+
   for (CompiledGroup::Member& member : group.members) {
     member.has_data = model.nonzero_signal(
         model.add_variable({group.name + "/" + member.name() + "/has", 0, 1, 1}));
     member.conditions.push_back(member.has_data);
     group.downtime_phases.push_back({member.has_data, DowntimePhase::newest_replica});
-    for (const CompiledFailureMode& mode : member.component->failure_modes)
-      can_lose_data = can_lose_data || mode.destroys_data;
   }
   // Consumers get their own group, without the condition that the queue is not full.
   group.group_for_reads = std::make_unique<CompiledGroup>();
@@ -165,7 +189,8 @@ void prepare_queue(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& mo
     group.availability_conditions.push_back(has_space);
     group.downtime_phases.push_back({has_space, DowntimePhase::queue_full});
   }
-  if (can_lose_data) group.replication_measures = {model.add_measure(group.name + "/lost writes")};
+  if (members_can_lose_data(group))
+    group.replication_measures = {model.add_measure(group.name + "/lost writes")};
 }
 
 void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
@@ -176,11 +201,11 @@ void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const 
     WriteQueue::Member member_config;
     member_config.usable = member.usable;
     member_config.holds_all_queued_writes = model.variable_tested_by(member.conditions.front());
-    for (const CompiledFailureMode& mode : member.component->failure_modes) {
-      if (!mode.destroys_data) continue;
-      member_config.data_loss_modes.push_back(mode.id);
-      watches.failure_modes.push_back(mode.id);
-    }
+    member_config.data_loss_modes = member.component->data_loss_modes;
+    watch_data_loss(watches, *member.component);
+    if (group.replication_measures && group.members.size() > 1)
+      member_config.missed_writes =
+          add_write_counter(group.name + "/" + member.name() + "/missed", model);
     watches.add_signal(member_config.usable);
     config.members.push_back(std::move(member_config));
   }

@@ -8,10 +8,11 @@
 
 #include "models/compiled/phase_flags.hpp"
 #include "models/mechanisms/failover/election.hpp"
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/maintenance/maintenance.hpp"
+#include "models/mechanisms/replication/durability.hpp"
 #include "models/mechanisms/replication/missed_writes.hpp"
 #include "models/mechanisms/replication/quorum_catch_up.hpp"
-#include "models/mechanisms/replication/quorum_durability.hpp"
 #include "models/mechanisms/write_rate.hpp"
 #include "models/policies/failover_targets.hpp"
 #include "models/policies/policy.hpp"
@@ -26,7 +27,7 @@ namespace {
 
 /// Mechanism configs that `prepare_quorum` begins and `add_quorum_reactions` completes, if needed.
 struct PendingQuorumReactionConfigs {
-  std::optional<QuorumDurabilityConfig> durability;
+  std::optional<DurabilityConfig> durability;
   std::optional<MissedWritesConfig> missed_writes;
   std::optional<QuorumCatchUpConfig> catch_up;
   std::optional<DynamicQuorumConfig> dynamic_quorum;
@@ -59,14 +60,6 @@ bool can_lead_without_write_quorum(const GroupSpec& spec, std::size_t members) {
   return !has_read_quorum(spec) && !has_dynamic_quorum(spec) &&
          (write_quorum(spec, members) > non_witness_votes_needed_to_lead(spec, members) ||
           catches_up_from_log(spec));
-}
-/// Returns the duration of a full copy of one member's data.
-double full_resync_s(const GroupSpec& spec) {
-  if (!spec.replication) return 0.0;
-  const ReplicationSpec& replication = *spec.replication;
-  return replication.data_bytes && replication.resync_bytes_per_s
-             ? *replication.data_bytes / *replication.resync_bytes_per_s
-             : 0.0;
 }
 
 // ---- Leader election ----
@@ -116,16 +109,22 @@ void prepare_election(CompiledGroup& group, const GroupSpec& spec, ModelBuilder&
   group.longest_mean_recovery_delay_s = std::max(group.longest_mean_recovery_delay_s, election_s);
 }
 
+/// Lets a leader that has lost its majority keep its role for `delay`.
+void add_step_down_timer(const CompiledGroup& group, const DistributionPtr& delay,
+                         ElectionConfig& config, ModelBuilder& model) {
+  config.step_down_timer =
+      model.add_timer(group.name + "/step down",
+                      Message("the leader of {} steps down after losing the majority", group.name));
+  config.step_down_delay = model.add_distribution(delay);
+}
+
 /// Adds the timer and the delays of an election with Raft's randomised timeouts to `config`.
 void add_raft_timing(const CompiledGroup& group, const RaftSpec& raft, ElectionConfig& config,
                      ModelBuilder& model) {
   const double timeout_s = *raft.timeout_s;
   const double heartbeat_s = *raft.heartbeat_s;
   const double window_s = *raft.vote_window_s;
-  config.step_down_timer =
-      model.add_timer(group.name + "/step down",
-                      Message("the leader of {} steps down after losing the majority", group.name));
-  config.step_down_delay = model.add_distribution(deterministic(timeout_s));
+  add_step_down_timer(group, deterministic(timeout_s), config, model);
   config.time_to_earliest_timeout =
       model.add_distribution(uniform(timeout_s - heartbeat_s, timeout_s));
   config.split_vote_retry_delay = model.add_distribution(deterministic(timeout_s));
@@ -195,6 +194,12 @@ void add_election_reaction(CompiledGroup& group, const PolicyInputs& inputs, con
     config.leaderless_duration = model.add_distribution(deterministic(0.0));
   } else if (election.delay) {
     config.leaderless_duration = model.add_distribution(*election.delay->takes);
+    // MongoDB 7.0, Replica Set Configuration: `electionTimeoutMillis` is 10 s. With a majority
+    // write quorum, a leader without a majority acknowledges nothing, so the time cannot matter.
+    if (election_can_lose_writes(spec, group.members.size())) {
+      add_step_down_timer(group, election.delay->steps_down_after.value_or(deterministic(10.0)),
+                          config, model);
+    }
   } else {
     add_raft_timing(group, *election.raft, config, model);
   }
@@ -295,135 +300,20 @@ void add_quorum_conditions(CompiledGroup& group, const PolicyInputs& inputs, con
 
 // ---- Data loss ----
 
-std::vector<FailureModeId> data_loss_modes(const CompiledGroup::Member& member) {
-  std::vector<FailureModeId> modes;
-  if (member.component == nullptr) return modes;
-  for (const CompiledFailureMode& mode : member.component->failure_modes) {
-    if (mode.destroys_data) modes.push_back(mode.id);
-  }
-  return modes;
-}
-
-/// Returns the names of the members in the bit mask, each preceded by a space.
-std::string member_names(const CompiledGroup& group, std::size_t member_mask) {
-  std::string names;
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    if ((member_mask >> m & 1U) != 0) names += " " + group.members[m].name();
-  }
-  return names;
-}
-
-/// Sets up write tracking if writes can be lost. A member without data neither votes nor serves.
+/// Sets up write tracking if writes can be lost.
 void prepare_quorum_durability(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
-  const bool can_lose_data = std::ranges::any_of(
-      group.members, [](const CompiledGroup::Member& m) { return !data_loss_modes(m).empty(); });
-  if (!can_lose_data && !election_can_lose_writes(spec, group.members.size())) return;
-  QuorumDurabilityConfig& config = quorum_configs(group).durability.emplace();
+  const std::size_t size = group.members.size();
+  if (!members_can_lose_data(group) && !loses_writes_without_destruction(spec, size)) return;
   // A dynamic quorum is forced after a restore, so one member is enough to restore to.
   const bool is_dynamic = has_dynamic_quorum(spec);
-  config.votes_for_majority = is_dynamic ? 1 : majority_votes(spec, group.members.size());
+  DurabilityConfig& config = quorum_configs(group).durability.emplace(
+      prepare_durability(group, spec, is_dynamic ? TimeField() : spec.recovery, model));
+  config.votes_for_majority = is_dynamic ? 1 : majority_votes(spec, size);
+  config.write_quorum = write_quorum(spec, size);
+  config.acknowledges_early = config.write_quorum < majority_votes(spec, size);
   config.elects_leader = elects_leader(spec);
-  config.election_can_lose_writes = election_can_lose_writes(spec, group.members.size());
-  const double infinite = std::numeric_limits<double>::infinity();
-  for (CompiledGroup::Member& member : group.members) {
-    const std::string prefix = group.name + "/" + member.name();
-    QuorumDurabilityConfig::Member member_config;
-    member_config.usable = member.usable;
-    member_config.votes = member_votes(spec, group.members.size())[config.members.size()];
-    member_config.data_loss_modes = data_loss_modes(member);
-    member_config.has_data = model.add_variable({prefix + "/whole", 0, 1, 1});
-    member_config.in_sync = model.add_variable({prefix + "/in step", 0, 1, 1});
-    member.has_data = model.nonzero_signal(member_config.has_data);
-    member.usable =
-        model.add_gate(prefix + "/has data", 2, {member_config.usable, member.has_data});
-    member.conditions.push_back(member.has_data);
-    config.members.push_back(std::move(member_config));
-  }
-  const std::size_t all_members = (std::size_t{1} << group.members.size()) - 1;
-  config.writes_by_member_set.push_back(kNone<FluidId>);
-  for (std::size_t set = 1; set < all_members; ++set) {
-    config.writes_by_member_set.push_back(
-        model.add_fluid({group.name + "/only" + member_names(group, set), 0.0, infinite, 0.0}));
-  }
-  config.lost_writes_to_record = model.add_fluid({group.name + "/going", 0.0, infinite, 0.0});
-  config.writes_since_backup =
-      model.add_fluid({group.name + "/since the backup", 0.0, infinite, 0.0});
-  const double resync_s = full_resync_s(spec);
-  config.resync_time = model.add_distribution(deterministic(resync_s));
-  if (spec.recovery && !is_dynamic)
-    config.manual_quorum_recovery_time = model.add_distribution(*spec.recovery);
-  const bool has_backup = spec.backup.has_value();
-  if (has_backup) {
-    config.backups =
-        BackupSchedule(config.writes_since_backup, model.add_distribution(*spec.backup->every),
-                       group.backups_running, model);
-  }
-  config.backup_restore_time = has_backup ? model.add_distribution(*spec.backup->restore)
-                               : config.manual_quorum_recovery_time != kNone<DistributionId>
-                                   ? config.manual_quorum_recovery_time
-                                   : model.add_distribution(deterministic(0.0));
-  config.any_member_has_data = model.add_variable({group.name + "/data there", 0, 1, 1});
-  config.majority_has_data = model.add_variable({group.name + "/enough left", 0, 1, 1});
-  config.lost_writes = model.add_measure(group.name + "/lost writes");
-  if (can_lose_data) config.total_data_loss_count = model.add_measure(group.name + "/data losses");
-  group.replication_measures = {config.lost_writes, config.total_data_loss_count};
-  group.replication_measures->unbounded_loss = can_lose_data && !has_backup;
-  group.downtime_phases.push_back(
-      {model.nonzero_signal(config.any_member_has_data), DowntimePhase::restore});
-  group.downtime_phases.push_back(
-      {model.nonzero_signal(config.majority_has_data), DowntimePhase::recovery});
-  group.longest_mean_recovery_delay_s =
-      std::max(resync_s, model.distribution(config.backup_restore_time).mean());
-  if (config.manual_quorum_recovery_time != kNone<DistributionId>) {
-    group.longest_mean_recovery_delay_s =
-        std::max(group.longest_mean_recovery_delay_s,
-                 model.distribution(config.manual_quorum_recovery_time).mean());
-  }
-}
-
-void add_quorum_durability_reaction(CompiledGroup& group, const PolicyInputs& inputs,
-                                    const GroupSpec& spec, ModelBuilder& model) {
-  QuorumDurabilityConfig& config = *quorum_configs(group).durability;
-  WatchList watches;
-  watches.coalesce_wakes = true;
-  config.write_sources = group.replication_measures->writes = inputs.write_sources;
-  watch_write_rate(watches, inputs.write_sources);
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    const CompiledGroup::Member& member = group.members[m];
-    QuorumDurabilityConfig::Member& member_config = config.members[m];
-    member_config.is_leader = member.active;
-    if (member_config.is_leader != kNone<VariableId>)
-      watches.variables.push_back(member_config.is_leader);
-    if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
-    watches.add_signal(member_config.usable);
-    for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
-    for (const FailureModeId mode : member_config.data_loss_modes)
-      watches.failure_modes.push_back(mode);
-    if (member_config.missing_writes != kNone<VariableId>)
-      watches.variables.push_back(member_config.missing_writes);
-    if (member_config.log_state != kNone<VariableId>)
-      watches.variables.push_back(member_config.log_state);
-    watches.add_signal(member_config.in_quorum);
-    member_config.resync_timer =
-        model.add_timer(group.name + "/" + member.name() + "/copied",
-                        Message("{} of {} is resynchronised", member.name(), group.name));
-  }
-  config.backups.add_timer_and_watches(group.name, watches, model);
-  config.backup_restore_timer =
-      model.add_timer(group.name + "/restored", Message("{} is restored", group.name));
-  if (spec.backup || !has_dynamic_quorum(spec)) {
-    group.add_crew_task(spec.backup ? spec.backup->restore.crew : spec.recovery.crew,
-                        config.backup_restore_timer, config.backup_restore_time);
-  }
-  if (config.manual_quorum_recovery_time != kNone<DistributionId>) {
-    config.manual_quorum_recovery_timer =
-        model.add_timer(group.name + "/recovered",
-                        Message("{} is re-formed from the surviving members", group.name));
-    group.add_crew_task(spec.recovery.crew, config.manual_quorum_recovery_timer,
-                        config.manual_quorum_recovery_time);
-  }
-  model.add_reaction(group.name + "#data", make_quorum_durability_tracker(std::move(config)),
-                     std::move(watches));
+  config.election_can_lose_writes = election_can_lose_writes(spec, size);
+  for (std::size_t m = 0; m < size; ++m) config.members[m].votes = member_votes(spec, size)[m];
 }
 
 // ---- Missed writes ----
@@ -461,8 +351,7 @@ void prepare_missed_writes(CompiledGroup& group, const GroupSpec& spec, ModelBui
     if (config.hinted_handoff_window != kNone<DistributionId>)
       member_config.hints_expired = model.add_variable({prefix + "/long away", 0, 1, 0});
     if (quorum_configs(group).durability) {
-      QuorumDurabilityConfig::Member& durability_member =
-          quorum_configs(group).durability->members[m];
+      DurabilityConfig::Member& durability_member = quorum_configs(group).durability->members[m];
       member_config.usable = durability_member.usable;
       member_config.has_data = model.nonzero_signal(durability_member.has_data);
       durability_member.missing_writes = member_config.missing_writes;
@@ -512,7 +401,8 @@ void prepare_log_catch_up(CompiledGroup& group, const std::vector<SignalId>& run
     config.catch_up_time = add_recovery_delay(group, model, *replication.catch_up);
   if (replication.log_retention_s) {
     config.log_retention = model.add_distribution(deterministic(*replication.log_retention_s));
-    config.resync_time = add_recovery_delay(group, model, deterministic(full_resync_s(spec)));
+    config.resync_time =
+        add_recovery_delay(group, model, deterministic(replication.full_resync_s()));
   }
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     CompiledGroup::Member& member = group.members[m];
@@ -623,7 +513,7 @@ void prepare_quorum(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& m
       group.downtime_phases.push_back({member.not_catching_up, DowntimePhase::resync});
   }
   if (!quorum_configs(group).durability) return;
-  for (const QuorumDurabilityConfig::Member& member : quorum_configs(group).durability->members) {
+  for (const DurabilityConfig::Member& member : quorum_configs(group).durability->members) {
     group.downtime_phases.push_back({model.nonzero_signal(member.has_data), DowntimePhase::resync});
   }
 }
@@ -634,7 +524,8 @@ void add_quorum_reactions(CompiledGroup& group, const PolicyInputs& inputs, cons
   if (elects_leader(spec)) add_election_reaction(group, inputs, spec, model);
   if (quorum_configs(group).catch_up) add_log_catch_up_reaction(group, inputs, spec, model);
   if (quorum_configs(group).missed_writes) add_missed_writes_reaction(group, inputs, model);
-  if (quorum_configs(group).durability) add_quorum_durability_reaction(group, inputs, spec, model);
+  if (std::optional<DurabilityConfig>& durability = quorum_configs(group).durability)
+    add_durability_reaction(group, std::move(*durability), inputs, spec, model);
   group.policy_data.reset();
 }
 
@@ -656,6 +547,7 @@ Policy quorum_policy() {
   Policy policy;
   policy.schema = quorum_schema();
   policy.keys_capped_by_member_count = {&GroupSpec::write_quorum, &GroupSpec::read_quorum};
+  policy.extra_measures = {&kUnrecoverableLossesPerYear};
   policy.prepare = prepare_quorum;
   policy.add_network_conditions = add_quorum_conditions;
   policy.add_reactions = add_quorum_reactions;
@@ -664,7 +556,8 @@ Policy quorum_policy() {
   policy.stores_data = true;
   policy.allows_maintenance = policy.needs_role_handover = true;
   policy.can_lose_writes = [](const GroupFacts& group) {
-    return group.can_lose_data() || election_can_lose_writes(*group.spec, group.members.size());
+    return group.can_lose_data() ||
+           loses_writes_without_destruction(*group.spec, group.members.size());
   };
   policy.validate = check_quorum;
   policy.make_cut_set_model = quorum_cut_set_model;

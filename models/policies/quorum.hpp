@@ -19,6 +19,8 @@ int write_quorum(const GroupSpec& spec, std::size_t members);
 int read_quorum(const GroupSpec& spec, std::size_t members);
 /// Returns true if a leader can be elected by members that are all missing an acknowledged write.
 bool election_can_lose_writes(const GroupSpec& spec, std::size_t members);
+/// Returns true if an election or a crash can lose writes, although no data is destroyed.
+bool loses_writes_without_destruction(const GroupSpec& spec, std::size_t members);
 /// Returns true if reads have their own quorum, or if writes can be lost, since counting lost
 /// writes needs the write rate without the reads.
 bool quorum_needs_separate_read_group(const GroupSpec& spec, std::size_t members);

@@ -113,8 +113,11 @@ DynamicQuorumConfig prepare_dynamic_quorum(CompiledGroup& group,
   config.forgets_stopped_voters = follows_product(spec, QuorumProduct::group_replication);
   config.witness_keeps_two_members = follows_product(spec, QuorumProduct::windows);
   config.has_quorum = add_quorum_wait(group, "/has quorum", DowntimePhase::no_quorum, model);
-  if (follows_product(spec, QuorumProduct::galera))
-    config.awaits_whole_view = model.add_variable({group.name + "/awaits all", 0, 1, 0});
+  if (follows_product(spec, QuorumProduct::galera)) {
+    config.awaited_members = model.add_variable(
+        {group.name + "/awaits all", 0,
+         spec.recovery ? DynamicQuorumConfig::kExactView : DynamicQuorumConfig::kWholeView, 0});
+  }
   if (pauses_writes_until_expulsion(spec))
     config.not_paused = add_quorum_wait(group, "/not paused", DowntimePhase::detection, model);
   config.expel_delay =

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/lists.hpp"
 #include "models/policies/failover_targets.hpp"
 #include "models/policies/log_retention_key.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -49,14 +50,19 @@ Parameter election_key() {
                        .by_default("0s",
                                    "etcd 3.5: a leader transfers leadership before it shuts down, "
                                    "within one round trip")}),
-              schema_key("delay", "Leader election modelled only by its duration.",
-                         {random_time_key("takes",
-                                          "Time to elect a new leader after the leader is lost or "
-                                          "a majority is restored.")
-                              .required(),
-                          random_time_key("handover",
-                                          "Time without a leader when the leader steps down for "
-                                          "planned maintenance. Default: the value of `takes`.")}),
+              schema_key(
+                  "delay", "Leader election modelled only by its duration.",
+                  {random_time_key("takes",
+                                   "Time to elect a new leader after the leader is lost or "
+                                   "a majority is restored.")
+                       .required(),
+                   random_time_key("steps_down_after",
+                                   "Time for which a leader that has lost its majority still "
+                                   "acknowledges writes, if `write_quorum` is below a majority. "
+                                   "Default: 10 s, like MongoDB's `electionTimeoutMillis`."),
+                   random_time_key("handover",
+                                   "Time without a leader when the leader steps down for "
+                                   "planned maintenance. Default: the value of `takes`.")}),
               schema_key(
                   "none",
                   "Leaderless: any member accepts a request and coordinates it with the others.",
@@ -80,8 +86,13 @@ Parameter replica_placement_key() {
 Parameter quorum_replication_key() {
   auto replication = std::make_shared<MapSchema>();
   replication->name = "replication";
-  replication->help = "How a member recovers lost data or catches up on missed writes.";
+  replication->help = "How writes reach the members and their disks, and how a member catches up.";
   replication->parameters = resync_keys();
+  replication->parameters.push_back(random_time_key(
+      "lag",
+      "Age of the oldest acknowledged write that only a write quorum has stored yet. Requires a "
+      "`write_quorum` below a majority. Default: all members store a write at once."));
+  append(replication->parameters, disk_lag_keys());
   replication->parameters.push_back(random_time_key(
       "catch_up",
       "Time a recovered member needs to catch up on the writes it missed (Cassandra: hint replay; "
@@ -140,7 +151,7 @@ MapSchema quorum_schema() {
                       "the time to force a quorum whenever it is lost (Galera: `pc.bootstrap`), "
                       "once one of the last known members is up.")
           .allow_crew());
-  keys.push_back(backup_key());
+  append(keys, backup_keys());
   keys.push_back(
       names("witness", {NameKind::component},
             "Name of a component that votes in elections but stores no data and acknowledges no "

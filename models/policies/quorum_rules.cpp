@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "models/mechanisms/replication/durability.hpp"
 #include "models/mechanisms/replication/missed_writes.hpp"
-#include "models/mechanisms/replication/quorum_durability.hpp"
 #include "models/policies/failover_targets.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -39,6 +39,11 @@ int read_quorum(const GroupSpec& spec, std::size_t members) {
 
 bool election_can_lose_writes(const GroupSpec& spec, std::size_t members) {
   return elects_leader(spec) && write_quorum(spec, members) < majority_votes(spec, members);
+}
+
+bool loses_writes_without_destruction(const GroupSpec& spec, std::size_t members) {
+  return election_can_lose_writes(spec, members) ||
+         (spec.replication && spec.replication->has_disk_lag());
 }
 
 bool spreads_keys_over_all_members(const GroupSpec& s, std::size_t members) {
@@ -98,6 +103,11 @@ void check_election(const GroupValidator& validator) {
   const ElectionSpec& election = *s.election;
   if (election.delay && election.delay->takes && !std::isfinite(election.delay->takes->mean()))
     validator.report(election.delay->takes, "the election time 'takes' must be finite");
+  if (election.delay && !s.write_quorum.is_invalid() &&
+      !election_can_lose_writes(s, validator.group().members.size())) {
+    validator.report_no_effect(election.delay->steps_down_after,
+                               "a leader without a majority acknowledges no writes");
+  }
   if (!election.raft) return;
   const Field<double>& timeout_s = election.raft->timeout_s;
   for (const auto* time_s : {&election.raft->heartbeat_s, &election.raft->vote_window_s}) {
@@ -158,13 +168,12 @@ void check_size_for_write_tracking(const GroupValidator& validator) {
   const GroupFacts& group = validator.group();
   // With invalid `shards` or `replicas`, the size of a shard is unknown.
   if (!validator.require_component_members() || validator.spec().shards.is_invalid() ||
-      validator.spec().replicas.is_invalid() ||
-      group.members.size() <= QuorumDurabilityConfig::kMaxMembers)
+      validator.spec().replicas.is_invalid() || group.members.size() <= WriteHolders::kMaxMembers)
     return;
   validator.report(
       validator.spec().members.value_span,
       Message("group '{}' has {} members; a quorum group that can lose writes can have at most {}",
-              group.name, group.members.size(), QuorumDurabilityConfig::kMaxMembers));
+              group.name, group.members.size(), WriteHolders::kMaxMembers));
 }
 
 /// Checks the `replication` keys of a group with a leader or a dynamic quorum.
@@ -188,7 +197,7 @@ void check_log_catch_up(const GroupValidator& validator) {
                                "without 'data' and 'resync', a full copy takes no time",
                                "write resync: 80MB/s and data: 200GB");
   }
-  if (std::ranges::any_of(validator.group().traffic, &ServiceTrafficFacts::has_writes)) return;
+  if (validator.group().gets_writes()) return;
   for (const SpecKey& key : SpecKeys{replication.catch_up, replication.log_retention_s})
     validator.report_no_effect(key, "no service writes to the group");
 }
@@ -251,7 +260,7 @@ void check_keys_without_data_loss(const GroupValidator& validator) {
   // Suggest `destroys_data` only if adding it is valid: it may also need `recovery`.
   const bool hint_suffices = !(elects_leader(s) || has_dynamic_quorum(s)) || s.recovery;
   const Message hint = hint_suffices ? destroys_data_hint(validator.group()) : "";
-  validator.report_no_effect(s.backup, reason, hint);
+  validator.report_needless_backups(reason, hint);
   if (!has_dynamic_quorum(s)) validator.report_no_effect(s.recovery, reason, hint);
   if (!s.replication) return;
   const ReplicationSpec& replication = *s.replication;
@@ -259,9 +268,26 @@ void check_keys_without_data_loss(const GroupValidator& validator) {
     return validator.check_resync_keys(replication);
   // Here `hint_window` stands for `log_retention`, which has already been reported.
   if (replication.hint_window_s && (elects_leader(s) || has_dynamic_quorum(s))) return;
-  if (!replication.catch_up) return validator.report_no_effect(s.replication, reason, hint);
+  const bool has_other_effect = std::ranges::any_of(
+      SpecKeys{replication.stream.lag, replication.disk_lag, replication.buffered_in},
+      [](const SpecKey& key) { return key.has_value_or_is_invalid(); });
+  if (!replication.catch_up && !has_other_effect)
+    return validator.report_no_effect(s.replication, reason, hint);
   for (const SpecKey& key : SpecKeys{replication.data_bytes, replication.resync_bytes_per_s})
     validator.report_no_effect(key, reason, hint);
+}
+
+void check_quorum_lag(const GroupValidator& validator) {
+  const GroupSpec& s = validator.spec();
+  const std::size_t members = validator.group().members.size();
+  const SpecKey& lag = s.replication->stream.lag;
+  if (s.write_quorum.is_invalid()) return;
+  if (write_quorum(s, members) >= majority_votes(s, members)) {
+    validator.report_no_effect(lag, "a majority stores each write before it is acknowledged");
+  } else if (!elects_leader(s) && !validator.group().can_lose_data()) {
+    validator.report_no_effect(lag, "no member has a failure mode that destroys data",
+                               destroys_data_hint(validator.group()));
+  }
 }
 
 /// Checks the keys that apply when failures destroy data or a new leader rolls back writes.
@@ -273,8 +299,12 @@ void check_data_loss_keys(const GroupValidator& validator) {
     validator.report_no_effect(s.recovery, "a leaderless group has no elections");
   }
   const bool can_lose_data = group.can_lose_data();
-  if (can_lose_data || election_can_lose_writes(s, group.members.size()))
+  if (can_lose_data || loses_writes_without_destruction(s, group.members.size()))
     check_size_for_write_tracking(validator);
+  if (s.replication) {
+    check_quorum_lag(validator);
+    validator.check_disk_lag(*s.replication);
+  }
   if (!can_lose_data) return check_keys_without_data_loss(validator);
   if (s.replication) validator.check_resync_keys(*s.replication);
   if (has_dynamic_quorum(s)) return;

@@ -10,6 +10,10 @@
 #include <memory>
 #include <span>
 
+#include "engine/base/lists.hpp"
+#include "models/mechanisms/failures/stops.hpp"
+#include "models/mechanisms/replication/backups.hpp"
+#include "models/mechanisms/write_rate.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -61,8 +65,8 @@ class RaidArray final : public Reaction {
     bool serial_rebuilds = false;
     double read_error_probability = 0.0;  ///< per rebuild that has no redundancy left
     DistributionId rebuild_time{};
-    DistributionId restore_time{};
-    TimerId restore_timer{};
+    Backups backups;
+    std::vector<WriteSource> write_sources;  ///< empty without backups, when no writes are counted
     VariableId is_data_lost{};
     MeasureId data_losses{};
   };
@@ -70,7 +74,11 @@ class RaidArray final : public Reaction {
   explicit RaidArray(Config config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
-    if (why.is(config_.restore_timer)) {
+    const Backups& backups = config_.backups;
+    if (backups.is_due(why))
+      return backups.take_backup(context, why, Backups::source_if(is_readable(context)));
+    backups.apply_destruction(context, context.variable(config_.is_data_lost) != 0);
+    if (backups.is_restored(why)) {
       for (const Disk& disk : config_.disks) context.set(disk.has_data, 1);
       context.set(config_.is_data_lost, 0);
     }
@@ -86,13 +94,19 @@ class RaidArray final : public Reaction {
     }
     context.variable(config_.is_data_lost) != 0 ? update_restore(context)
                                                 : update_rebuilds(context);
+    if (!backups.takes_backups()) return;
+    const bool has_source = is_readable(context);
+    backups.set_write_rate(
+        context, has_source ? acknowledged_writes_per_s(context, config_.write_sources) : 0.0);
+    backups.schedule(context, Backups::source_if(has_source));
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
     sources.add_duration("rebuild", config_.rebuild_time);
-    sources.add_duration("restore", config_.restore_time);
-    sources.add_adverse_outcome(
-        {"unrecoverable read error", config_.read_error_probability, {config_.restore_time}});
+    config_.backups.declare_randomness(sources);
+    sources.add_adverse_outcome({"unrecoverable read error",
+                                 config_.read_error_probability,
+                                 {config_.backups.slowest_restore()}});
   }
 
  private:
@@ -109,12 +123,10 @@ class RaidArray final : public Reaction {
     return count;
   }
 
-  void apply_disk_loss(ReactionContext& context, const Disk& disk) const {
-    for (const FailureModeId mode : disk.data_loss_modes) {
-      if (!context.has_failed(mode)) continue;
-      context.set(disk.has_data, 0);
-      context.cancel(disk.rebuild_timer);
-    }
+  static void apply_disk_loss(ReactionContext& context, const Disk& disk) {
+    if (!is_being_destroyed(context, disk.data_loss_modes)) return;
+    context.set(disk.has_data, 0);
+    context.cancel(disk.rebuild_timer);
   }
 
   void finish_rebuild(ReactionContext& context, const Disk& disk) const {
@@ -135,17 +147,14 @@ class RaidArray final : public Reaction {
     for (const Disk& disk : config_.disks) context.cancel(disk.rebuild_timer);
     context.set(config_.is_data_lost, 1);
     context.add_reward(config_.data_losses, {});
+    config_.backups.on_data_lost(context);
   }
 
   /// Starts the restore from backup once all disks are usable, and cancels it if one fails.
   void update_restore(ReactionContext& context) const {
     bool all_usable = true;
     for (const Disk& disk : config_.disks) all_usable = all_usable && context.value(disk.usable);
-    if (!all_usable) {
-      context.cancel(config_.restore_timer);
-    } else if (!context.is_pending(config_.restore_timer)) {
-      context.start(config_.restore_timer, config_.restore_time);
-    }
+    config_.backups.update_restore(context, all_usable);
   }
 
   static int count_readable_disks(const ReactionContext& context, std::span<const Disk> set) {
@@ -153,6 +162,14 @@ class RaidArray final : public Reaction {
     for (const Disk& disk : set)
       count += context.variable(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
     return count;
+  }
+
+  bool is_readable(const ReactionContext& context) const {
+    for (std::size_t first = 0; first < config_.disks.size(); first += config_.layout.set_size) {
+      if (count_readable_disks(context, set_of(config_.disks[first])) < config_.layout.data_disks())
+        return false;
+    }
+    return context.variable(config_.is_data_lost) == 0;
   }
 
   /// Starts rebuilds of replaced disks. A rebuild pauses while too few disks of its set are
@@ -187,24 +204,29 @@ void prepare_raid(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& mod
   const RaidLayout layout = raid_layout(spec, group.members.size());
   group.min_healthy = layout.min_healthy;
   if (is_striped_raid(spec)) group.members_per_set = layout.set_size;
-  group.replication_measures = {kNone<MeasureId>, model.add_measure(group.name + "/data losses")};
+  // Without `backup`, the age of the restored data is unknown, so no writes are counted.
+  group.replication_measures = {spec.all_backups().empty()
+                                    ? kNone<MeasureId>
+                                    : model.add_measure(group.name + "/lost writes"),
+                                model.add_measure(group.name + "/data losses")};
   for (CompiledGroup::Member& member : group.members) {
     const VariableId has_data =
         model.add_variable({group.name + "/whole/" + member.name(), 0, 1, 1});
     member.has_data = model.nonzero_signal(has_data);
     member.conditions.push_back(member.has_data);
   }
-  const double restore_s = spec.restore->mean();
+  const double restore_s = spec.restore ? spec.restore->mean() : longest_mean_restore_s(spec);
   group.longest_mean_recovery_delay_s = std::max(spec.rebuild->mean(), restore_s);
   const VariableId is_data_lost = model.add_variable({group.name + "/lost", 0, 1, 0});
   group.availability_conditions.push_back(model.equals_signal(is_data_lost, 0));
+  group.replication_measures->has_data = group.availability_conditions.back();
   group.downtime_phases.push_back({group.availability_conditions.back(), DowntimePhase::restore});
   for (const CompiledGroup::Member& member : group.members) {
     group.downtime_phases.push_back({member.conditions.front(), DowntimePhase::rebuild});
   }
 }
 
-void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const GroupSpec& spec,
+void add_raid_reaction(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
                        ModelBuilder& model) {
   RaidArray::Config config;
   config.layout = raid_layout(spec, group.members.size());
@@ -214,25 +236,26 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const GroupSpe
         *spec.read_errors, config.layout.data_disks() * *spec.disk_size_bytes);
   }
   config.rebuild_time = model.add_distribution(*spec.rebuild);
-  config.restore_time = model.add_distribution(*spec.restore);
-  config.restore_timer =
-      model.add_timer(group.name + "/restore", Message("{} is restored", group.name));
-  group.add_crew_task(spec.restore.crew, config.restore_timer, config.restore_time);
-  config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
-  config.data_losses = group.replication_measures->data_losses;
   WatchList watches;
   watches.coalesce_wakes = true;
+  config.backups =
+      Backups(group,
+              {"/restore", Message("{} is restored", group.name),
+               spec.restore ? model.add_distribution(*spec.restore) : kNone<DistributionId>,
+               spec.restore.crew},
+              watches, model);
+  if (config.backups.takes_backups()) {
+    config.write_sources = group.replication_measures->writes = inputs.write_sources;
+    watch_write_rate(watches, inputs.write_sources);
+  }
+  config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
+  config.data_losses = group.replication_measures->data_losses;
   for (const CompiledGroup::Member& member : group.members) {
-    RaidArray::Disk disk{member.usable,
-                         {},
+    RaidArray::Disk disk{member.usable, member.component->data_loss_modes,
                          model.variable_tested_by(member.conditions.front()),
                          model.add_timer(group.name + "/rebuild/" + member.name(),
                                          Message("the rebuild of {} finishes", member.name()))};
-    for (const CompiledFailureMode& mode : member.component->failure_modes) {
-      if (!mode.destroys_data) continue;
-      disk.data_loss_modes.push_back(mode.id);
-      watches.failure_modes.push_back(mode.id);
-    }
+    watch_data_loss(watches, *member.component);
     watches.signals.push_back(member.usable);
     config.disks.push_back(std::move(disk));
   }
@@ -307,9 +330,25 @@ void check_disk_count(const GroupValidator& validator) {
   }
 }
 
+/// Checks that the time of a restore comes either from `restore` or from the backups.
+void check_raid_restore(const GroupValidator& validator) {
+  const GroupSpec& s = validator.spec();
+  if (s.backup.is_invalid() || s.backups.is_invalid()) return;
+  if (s.backup || !s.backups.empty()) {
+    validator.report_no_effect(s.restore, "each backup has its own 'restore'");
+    if (!validator.group().gets_writes())
+      validator.report_needless_backups("no service writes to the group", {});
+  } else if (!s.restore.has_value_or_is_invalid()) {
+    validator.report(validator.group().location,
+                     Message("RAID group '{}' needs 'restore' or 'backup'", validator.group().name),
+                     write_hint("restore: 4h"));
+  }
+}
+
 void check_raid(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
   const GroupFacts& group = validator.group();
+  check_raid_restore(validator);
   check_disk_count(validator);
   const bool was_rejected = s.read_errors.is_invalid() || s.disk_size_bytes.is_invalid();
   if (!was_rejected && s.read_errors.has_value() != s.disk_size_bytes.has_value()) {
@@ -393,8 +432,8 @@ std::vector<Parameter> raid_keys() {
             .required(),
         random_time_key("restore",
                         "Time to restore the data from backup. The restore starts once all disks "
-                        "are available.")
-            .required()
+                        "are available. Every loss of the array then violates the RPO; to count "
+                        "the lost writes, set `backup` instead.")
             .allow_crew(),
         keyword("rebuilds", keywords_of(RebuildOrder{}),
                 "Whether failed disks are rebuilt in parallel, or one at a time in the order of "
@@ -406,6 +445,7 @@ std::vector<Parameter> raid_keys() {
             .above_zero()}) {
     keys.push_back(key);
   }
+  append(keys, backup_keys());
   return keys;
 }
 
@@ -422,6 +462,7 @@ Policy raid_policy() {
   policy.schema.exactly_one_of_keys = {{"level", "parity"}};
   policy.keys_capped_by_member_count = {&GroupSpec::min_healthy};
   policy.stores_data = policy.allows_maintenance = true;
+  policy.extra_measures = {&kUnrecoverableLossesPerYear};
   policy.prepare = prepare_raid;
   policy.add_reactions = add_raid_reaction;
   policy.validate = check_raid;

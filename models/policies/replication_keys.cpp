@@ -2,6 +2,7 @@
 #include <memory>
 #include <utility>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/replication/replication.hpp"
 #include "models/policies/log_retention_key.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -57,6 +58,7 @@ Parameter replication_key() {
           "primary is dropped (Kafka: `replica.lag.time.max.ms`), and applies only if you set it.")
           .by_default("10s", "Redis 7, redis.conf: `min-replicas-max-lag`"));
   for (Parameter& p : resync_keys()) keys.push_back(std::move(p));
+  append(keys, disk_lag_keys());
   keys.push_back(log_retention_key());
   keys.push_back(keyword(
       "log_full", keywords_of(FullLogAction{}),

@@ -32,6 +32,7 @@ struct ComponentSpec : MapSpec {
   Field<LocatedName> to = key("to");
   Field<LocatedName> from = key("from");
   Field<LocatedName> part = key("part");
+  FlagField shuts_down = key("shuts_down");
   DependencySpec dependencies = shared_keys<DependencySpec>();
   StreamSpec stream = shared_keys<StreamSpec>();
 };

@@ -129,6 +129,7 @@ struct GroupSpec : MapSpec {
   KeywordField<ReadTarget> reads = key("reads");
   Field<double> max_staleness_s = key("max_staleness");
   MapField<BackupSpec> backup = key("backup");
+  ListField<BackupSpec> backups = key("backups");
   Field<int> shards = key("shards");
   Field<int> replicas = key("replicas");
   KeywordField<ShardVoters> voters = key("voters");
@@ -159,6 +160,12 @@ struct GroupSpec : MapSpec {
   Field<double> drains_per_s = key("drains");
   Field<double> size = key("size");
 
+  /// Returns `backup`, which has no name, and then the entries of `backups`.
+  std::vector<BackupSpec> all_backups() const {
+    std::vector<BackupSpec> all = backups;
+    if (backup) all.insert(all.begin(), *backup);
+    return all;
+  }
   /// False if the group has no valid `detection`.
   bool detects_by(DetectionMethod method) const {
     return detection && detection->method.is(method);

@@ -28,6 +28,10 @@ inline std::vector<std::string> keywords_of(RejoinMethod) { return {"full", "rew
 enum class EmptyPrimary : unsigned char { followed, replaced };
 inline std::vector<std::string> keywords_of(EmptyPrimary) { return {"followed", "replaced"}; }
 
+/// Where a write waits until it is on disk.
+enum class WriteBuffer : unsigned char { process, page_cache };
+inline std::vector<std::string> keywords_of(WriteBuffer) { return {"process", "page_cache"}; }
+
 enum class StalePromotion : unsigned char { never, at_once, after, within };
 inline std::vector<std::string> keywords_of(StalePromotion) {
   return {"never", "at_once", "after", "within"};
@@ -63,10 +67,20 @@ struct ReplicationSpec : MapSpec {
   FlagField lossy_switchover = key("lossy_switchover");
   KeywordField<RejoinMethod> diverged = key("diverged");
   KeywordField<EmptyPrimary> empty_primary = key("empty_primary");
+  TimeField disk_lag = key("disk_lag");
+  KeywordField<WriteBuffer> buffered_in = key("buffered_in");
   TimeField catch_up = key("catch_up");
   Field<double> hint_window_s = key("hint_window");
   TimeField repair = key("repair");
   StreamSpec stream = shared_keys<StreamSpec>();
+
+  /// These two are false if the key is absent, or its time is always 0.
+  bool has_lag() const { return stream.lag && stream.lag->mean() > 0; }
+  bool has_disk_lag() const { return disk_lag && disk_lag->mean() > 0; }
+  /// Returns the duration of a full copy of one member's data.
+  double full_resync_s() const {
+    return data_bytes && resync_bytes_per_s ? *data_bytes / *resync_bytes_per_s : 0.0;
+  }
 
   /// Returns the stream of a member. `own` is its entry of `streams`, or null.
   StreamSpec stream_of(const StreamSpec* own) const {

@@ -2,9 +2,80 @@
 
 #include <set>
 
+#include "engine/base/lists.hpp"
+#include "models/mechanisms/replication/backups.hpp"
 #include "studies/estimate/measures.hpp"
 
 namespace nines {
+namespace {
+
+/// Returns the usual losses of one group and, if it has any, the outliers. Where most outliers are
+/// still small against the mean, as restores are against a loss of everything, it leaves those out.
+std::vector<LossClass> loss_classes(const LossEstimates& losses) {
+  const double per_year = losses.write_loss_events_per_year.value;
+  if (!losses.has_write_rate || !losses.writes_per_loss || !losses.recovery_point_s ||
+      !(per_year > 0))
+    return {};
+  const DurationEstimate& writes = *losses.writes_per_loss;
+  const DurationEstimate& time = *losses.recovery_point_s;
+  const double all_per_year = per_year * losses.plain_event_count_ratio;
+  if (!(writes.share_of_outliers > 0))
+    return {{all_per_year, writes.mean_s.value, time.mean_s.value}};
+  const bool is_mixed = writes.share_above_mean < 0.5 * writes.share_of_outliers;
+  LossClass rare = is_mixed ? LossClass{per_year * writes.share_above_mean, writes.mean_of_tail_s,
+                                        time.mean_of_tail_s}
+                            : LossClass{per_year * writes.share_of_outliers,
+                                        writes.mean_of_outliers_s, time.mean_of_outliers_s};
+  if (rare.recovery_point_s == 0)
+    rare.recovery_point_s = time.mean_s.value * rare.writes / writes.mean_s.value;
+  return {{std::max(0.0, all_per_year - per_year * writes.share_of_outliers),
+           writes.quantiles_s.p50.value, time.quantiles_s.p50.value},
+          rare};
+}
+
+void merge_loss_class(LossClass& sum, const LossClass& other) {
+  sum.per_year += other.per_year;
+  const double share = sum.per_year > 0 ? other.per_year / sum.per_year : 0.0;
+  sum.writes += share * (other.writes - sum.writes);
+  sum.recovery_point_s += share * (other.recovery_point_s - sum.recovery_point_s);
+}
+
+}  // namespace
+
+std::optional<LossProfile> loss_profile(const Estimates& estimates,
+                                        const std::vector<std::size_t>& groups) {
+  std::vector<LossClass> classes;
+  for (const std::size_t g : groups) {
+    if (estimates.groups[g].losses) append(classes, loss_classes(*estimates.groups[g].losses));
+  }
+  if (classes.empty()) return std::nullopt;
+  std::ranges::stable_sort(classes, {}, &LossClass::writes);
+  double total_per_year = 0.0;
+  for (const LossClass& losses : classes) total_per_year += losses.per_year;
+  LossProfile profile;
+  for (const LossClass& losses : classes) {
+    const bool is_rare = profile.typical.per_year >= 0.5 * total_per_year &&
+                         losses.writes >= kOutlierFactor * profile.typical.writes;
+    if (is_rare && !profile.rare) profile.rare.emplace();
+    merge_loss_class(is_rare ? *profile.rare : profile.typical, losses);
+  }
+  return profile;
+}
+
+std::optional<Estimate> write_latency_s(const Estimates& estimates, const std::string& service) {
+  Estimate sum{0.0, 0.0, 0.0};
+  double count = 0.0;  // of shards, which get equal shares of the writes
+  for (const ServiceEstimates& s : estimates.services) {
+    if (!s.parent_service_index || estimates.services[*s.parent_service_index].name != service ||
+        !s.name.ends_with("/writes") || !s.response_time_s)
+      continue;
+    const Estimate& time_s = *s.response_time_s;
+    sum = {sum.value + time_s.value, sum.low + time_s.low, sum.high + time_s.high};
+    ++count;
+  }
+  if (!(sum.value > 0)) return std::nullopt;
+  return Estimate{sum.value / count, sum.low / count, sum.high / count};
+}
 
 bool is_additive_group_measure(std::string_view measure) {
   const Measure* const found = find_measure(measure);
@@ -51,6 +122,9 @@ ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstim
   loss.lost_writes_per_year = sum_over_groups(estimates, service, "lost_writes_per_year");
   loss.write_loss_events_per_year = sum_over_groups(estimates, service, "losses_per_year");
   loss.data_losses_per_year = sum_over_groups(estimates, service, "data_losses_per_year");
+  loss.unrecoverable_losses_per_year =
+      sum_over_groups(estimates, service, kUnrecoverableLossesPerYear.key);
+  loss.profile = loss_profile(estimates, service.group_indices);
   return loss;
 }
 

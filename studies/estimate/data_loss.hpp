@@ -15,6 +15,24 @@ bool is_additive_group_measure(std::string_view measure);
 /// Returns the indices in `estimates.groups` of the groups that any service uses, once each.
 std::vector<std::size_t> groups_used_by_any_service(const Estimates& estimates);
 
+/// Returns the mean response time of a service's writes; nullopt if they have no path of their own.
+std::optional<Estimate> write_latency_s(const Estimates& estimates, const std::string& service);
+
+/// Losses of about the same size.
+struct LossClass {
+  double per_year = 0.0;
+  double writes = 0.0;            ///< in each loss
+  double recovery_point_s = 0.0;  ///< of each loss
+};
+/// A failover and a restore lose such different amounts that their mean describes neither.
+struct LossProfile {
+  LossClass typical;
+  std::optional<LossClass> rare = {};  ///< at least ten times as large as the typical loss
+};
+/// Returns nullopt if none of `groups`, which index `estimates.groups`, has lost a counted write.
+std::optional<LossProfile> loss_profile(const Estimates& estimates,
+                                        const std::vector<std::size_t>& groups);
+
 struct ServiceDataLoss {
   std::vector<std::string> storage_group_names;
   /// Storage groups that lost data in some run.
@@ -23,6 +41,11 @@ struct ServiceDataLoss {
   std::optional<Estimate> write_loss_events_per_year;  ///< nullopt: no group tracks write losses
   /// Losses of all replicas; nullopt if that cannot happen.
   std::optional<Estimate> data_losses_per_year;
+
+  /// Losses of all replicas and all backups; nullopt if there is no backup, or one is
+  /// indestructible.
+  std::optional<Estimate> unrecoverable_losses_per_year;
+  std::optional<LossProfile> profile;
 
   /// True if the service has replication but no write rate, so lost writes cannot be counted.
   bool lacks_write_rate() const { return write_loss_events_per_year && !lost_writes_per_year; }

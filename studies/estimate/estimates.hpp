@@ -26,7 +26,11 @@ struct DurationEstimate {
   /// The share of durations above the mean, and their own mean. Set only if `has_long_tail`.
   double share_above_mean = 0.0;
   double mean_of_tail_s = 0.0;
+  /// The same for those above `kOutlierFactor` times the median.
+  double share_of_outliers = 0.0;
+  double mean_of_outliers_s = 0.0;
 };
+inline constexpr double kOutlierFactor = 10.0;
 
 /// True if a few long durations dominate the mean.
 inline bool has_long_tail(const DurationEstimate& duration) {
@@ -72,6 +76,8 @@ struct LossEstimates {
   double max_writes_per_loss = 0.0;
   double max_recovery_point_s = 0.0;
   Estimate write_loss_events_per_year;
+  /// The plain runs' count of these events divided by the above, if it is the more precise one.
+  double plain_event_count_ratio = 1.0;
   /// Distribution of the writes lost per loss event. The unit is writes, despite the `_s` fields.
   std::optional<DurationEstimate> writes_per_loss;
   std::optional<DurationEstimate> recovery_point_s;  ///< age of the oldest write in a loss

@@ -1,6 +1,7 @@
 // Estimates a group's failovers, queue and lost writes.
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 
 #include "studies/estimate/estimators.hpp"
 #include "studies/estimate/measures.hpp"
@@ -16,24 +17,26 @@ std::optional<DurationEstimate> estimate_duration(const BivariateRunSums& sums,
   if (detail != EstimateDetail::all) return DurationEstimate{mean, {}};
   DurationEstimate duration{mean, estimate_quantiles(times, confidence)};
   if (!has_long_tail(duration)) return duration;
-  double count = 0.0;
-  double sum_s = 0.0;
-  for (const DurationsWithCensoring::RunGroup& group : times.run_groups()) {
-    for (const auto& bin : group.complete.bins()) {
-      if (QuantileSketch::bin_value(bin) <= mean.value) continue;
-      count += static_cast<double>(bin.second.count);
-      sum_s += static_cast<double>(bin.second.count) * QuantileSketch::bin_value(bin);
+  const auto share_and_mean_above = [&](double threshold_s) {
+    double count = 0.0;
+    double sum_s = 0.0;
+    for (const DurationsWithCensoring::RunGroup& group : times.run_groups()) {
+      for (const auto& bin : group.complete.bins()) {
+        if (QuantileSketch::bin_value(bin) <= threshold_s) continue;
+        count += static_cast<double>(bin.second.count);
+        sum_s += static_cast<double>(bin.second.count) * QuantileSketch::bin_value(bin);
+      }
     }
-  }
-  duration.share_above_mean = count / sums.y;
-  duration.mean_of_tail_s = count > 0 ? sum_s / count : 0.0;
+    return std::pair(count / sums.y, count > 0 ? sum_s / count : 0.0);
+  };
+  std::tie(duration.share_above_mean, duration.mean_of_tail_s) = share_and_mean_above(mean.value);
+  std::tie(duration.share_of_outliers, duration.mean_of_outliers_s) =
+      share_and_mean_above(kOutlierFactor * duration.quantiles_s.p50.value);
   return duration;
 }
 
 bool has_workload(const CompiledGroup::InFlightWrites& in_flight) {
-  return std::ranges::any_of(in_flight.writes, [](const WriteSource& w) {
-    return w.rate_source != kNone<SignalFunctionId>;
-  });
+  return std::ranges::any_of(in_flight.writes, &WriteSource::is_routed);
 }
 
 QueueEstimates estimate_queue(const GroupSummary& group, const RunsSummary& summary,

@@ -54,8 +54,7 @@ bool all_reach_precision(const Estimates& estimates, const std::string& measure,
 bool may_destroy_data(const CompiledGroup& group) {
   for (const CompiledGroup::Member& member : group.members) {
     for (const CompiledComponent* leaf : leaf_components(member)) {
-      const auto destroys = [](const CompiledFailureMode& mode) { return mode.destroys_data; };
-      if (std::ranges::any_of(leaf->failure_modes, destroys)) return true;
+      if (!leaf->data_loss_modes.empty()) return true;
     }
   }
   return false;

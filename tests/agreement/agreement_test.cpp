@@ -221,7 +221,8 @@ TEST(Agreement, SimulationMatchesMarkovChainOnExampleTopologies) {
   int solved = 0;
   std::vector<std::string> not_solved;
   const std::vector<std::string> names = library_topology_names();
-  for (std::size_t i = 0; i < names.size(); i += quick_or_long<std::size_t>(4, 1)) {
+  for (auto i = quick_or_long<std::size_t>(2, 0); i < names.size();
+       i += quick_or_long<std::size_t>(4, 1)) {
     const std::string& name = names[i];
     const LoadResult loaded = load_topology_file(library_topology_path(name));
     ASSERT_TRUE(loaded.topology);
@@ -248,9 +249,8 @@ TEST(Agreement, SimulationMatchesMarkovChainOnExampleTopologies) {
     } catch (const TooManyCombinations&) {
       not_solved.push_back(name + " (too many combinations)");
     } catch (const NotMarkovian& error) {
-      // All times are exponential here, so only a bandwidth limit may make the model non-Markovian.
-      EXPECT_NE(std::string(error.what()).find("depends on a continuous quantity"),
-                std::string::npos);
+      // All times are exponential here, so only a backlog or the age of a backup is not Markovian.
+      EXPECT_NE(std::string(error.what()).find("continuous quantity"), std::string::npos);
       not_solved.push_back(fmt::format("{} ({})", name, error.what()));
     }
   }

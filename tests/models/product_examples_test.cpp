@@ -123,9 +123,9 @@ TEST(PacemakerExample, MatchesTheHandCalculation) {
 
 TEST(GaleraExample, PausesAtTheFirstCrashAndStopsAtTheSecond) {
   const std::string first = "{of: db-1, when: {at: 1h}, for: 5h}";
-  EXPECT_NEAR(downtime_s("galera-cluster", first), 5, 0.01);
+  EXPECT_NEAR(downtime_s("galera-cluster", first), 6.2, 0.01);
   EXPECT_NEAR(downtime_s("galera-cluster", first + ", {of: db-2, when: {at: 2h}, for: 2h}"),
-              5 + 30 * 60, 6);
+              6.2 + 30 * 60, 6.3);
 }
 
 TEST(GaleraExample, MatchesTheHandCalculation) {
@@ -133,7 +133,7 @@ TEST(GaleraExample, MatchesTheHandCalculation) {
   const double node_down = (crashes * 5 / 60 + 8 / 4.0) / kYear_h;
   const double second_failures_s = 3 * node_down * 2 * (crashes * 300 + 1800 / 4.0);
   expect_yearly_downtime(example_text("galera-cluster"),
-                         3 * (crashes + 0.25) * 5 + second_failures_s,
+                         3 * (crashes + 0.25) * 6.2 + second_failures_s,
                          fixed_runs(kYear_s, quick_or_long(1280U, 5120U)));
 }
 

@@ -400,3 +400,18 @@ nines: 1
 components: {users: {kind: client}, "lb-[1..2]": {kind: load_balancer, failures: {proxy: {mttf: 50h, mttr: 1h}, host: {effect: silent, mttf: 200h, mttr: 5h}}}}
 groups: {g: {policy: active_standby, members: lb-*, detection: {vrrp: {priorities: [120, 100], tracks: proxy, script_weight: -30, nopreempt: lb-1}}}}
 services: {s: {from: users, through: g}}
+--- # writes-in-memory
+nines: 1
+domains: {mains: {failures: {cut: {mttf: 50h, mttr: 30min}}}, ups: {depends_on: mains, ride_through: 20min, shuts_down: true, failures: {f: {mttf: 200h, mttr: 1h}}}}
+components: {users: {kind: client}, app: {kind: node}, "d-[1..2]": {kind: node, domain: ups, failures: {f: {mttf: 50h, mttr: 1min}}}, "q-[1..3]": {kind: node, domain: ups, failures: {f: {mttf: 50h, mttr: 2h}}}}
+groups:
+  web: {policy: active_active, members: app, depends_on: [d, q]}
+  d: {policy: primary_replica, members: d-*, detection: {delay: {down: 1min}}, replication: {lag: 1s, disk_lag: uniform(0s 1min)}}
+  q: {policy: quorum, members: q-*, write_quorum: 1, election: {delay: {takes: 12s, steps_down_after: 5s}}, replication: {lag: 1s, disk_lag: 2s, buffered_in: page_cache}}
+services: {s: {from: users, through: web, workload: {reads: 60/s, writes: 20/s}}}
+--- # backups-that-burn
+nines: 1
+domains: {site: {failures: {fire: {mttf: 900h, mttr: 2h, destroys_data: true}}}}
+components: {users: {kind: client}, nas: {kind: storage, domain: site}, cloud: {kind: storage, failures: {f: {mttf: 300h, mttr: 20h, destroys_data: true}}}, "m-[1..2]": {kind: node, domain: site, failures: {f: {mttf: 50h, mttr: 2h}, disk: {mttf: 100h, mttr: 5h, destroys_data: true}}}}
+groups: {m: {policy: multi_primary, members: m-*, replication: {lag: 2s, conflicts: 5 %, data: 100GB, resync: 50MB/s}, backup: {every: 6h, restore: 1h, by: nas}, backups: {far: {every: 1d, restore: 3h, by: cloud}}}}
+services: {s: {from: users, through: m, workload: {reads: 60/s, writes: 20/s}}}

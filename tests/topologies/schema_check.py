@@ -26,6 +26,11 @@ Loader.add_implicit_resolver("tag:yaml.org,2002:null", __import__("re").compile(
 
 BEYOND_A_SCHEMA = {
     "two-ranges-in-a-distribution",
+    # Backups and unflushed writes: keys that need or exclude each other.
+    "backup-every-instant", "backup-kept-by-its-group", "backups-without-data-loss",
+    "buffer-without-disk-lag", "disk-lag-for-ever", "lag-with-a-majority",
+    "multi-primary-too-large-to-track", "raid-backup-without-writes", "raid-with-restore-and-backup",
+    "shutdown-without-reserve",
     # Shards: who votes, and where copies lie; what a budget of retries goes with.
     "alert-seldom-sampled", "empty-primary-never", "overload-with-extra-tries-of-no-budget",
     "placement-and-votes", "placement-of-a-leader", "placement-without-shards", "voters-and-a-witness",

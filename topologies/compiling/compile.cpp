@@ -25,6 +25,7 @@
 #include "topologies/compiling/write_sources.hpp"
 #include "topologies/features/costs.hpp"
 #include "topologies/features/crews.hpp"
+#include "topologies/features/data_loss.hpp"
 #include "topologies/features/domains.hpp"
 #include "topologies/features/experiments.hpp"
 #include "topologies/features/failover.hpp"
@@ -232,6 +233,7 @@ class TopologyCompiler {
       power.push_back(system_.components[d].usable);
       component.depends_on.push_back(&system_.components[d]);
     }
+    collect_data_loss_modes(declared, system_, component);
     std::vector<AnyOfDependency> feeds;
     std::vector<AnyOfDependency> other_needs;
     for (const AnyOfDependency& clause : declared.dependencies)
@@ -300,8 +302,7 @@ class TopologyCompiler {
     const std::vector<SignalId> conditions = apply_group_dependencies(group_index, group);
     if (!declared.spec.dependencies.reserve)
       group.called_dependencies = compile_non_domain_dependencies(declared.dependencies);
-    if (declared.backed_up_by)
-      group.backups_running = availability_signal_of(*declared.backed_up_by);
+
     attach_replication_streams(
         topology_, declared,
         [&](std::size_t c) {
@@ -550,9 +551,9 @@ class TopologyCompiler {
               : restrict_to_forwarders(graph, system_, declared.heartbeat_switches),
           inputs, declared.spec.detects_by(DetectionMethod::vrrp));
     }
-    add_failover_inputs(
-        topology_, system_, g, graph,
-        [&](ComponentOrGroupRef ref) { return availability_signal_of(ref); }, inputs, model_);
+    const auto availability = [&](ComponentOrGroupRef ref) { return availability_signal_of(ref); };
+    add_failover_inputs(topology_, system_, g, graph, availability, inputs, model_);
+    group.backups = compile_backups(topology_, declared, system_, availability);
     declared.policy->add_reactions(group, inputs, declared.spec, model_);
     if (declared.spec.scaling) compile_scaling(group, inputs, *declared.spec.scaling, model_);
   }

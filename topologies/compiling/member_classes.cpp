@@ -87,7 +87,9 @@ class MemberClassifier {
     relate(node, "checks", group.check_dependencies);
     relate(node, "failover", {group.failover_dependencies});
     if (group.quorum_witness) relate(node, "witness", *group.quorum_witness);
-    if (group.backed_up_by) relate(node, "backup", node_of(*group.backed_up_by));
+    for (const std::optional<ComponentOrGroupRef>& keeper : group.backup_keepers) {
+      if (keeper) relate(node, "backup", node_of(*keeper));
+    }
     for (std::size_t m = 0; m < group.members.size(); ++m) {
       const std::size_t member = node_of(group.members[m]);
       relate(node, "member", member);

@@ -5,6 +5,8 @@
 #include <set>
 #include <string_view>
 
+#include "topologies/features/data_loss.hpp"
+
 namespace nines {
 namespace {
 
@@ -35,14 +37,16 @@ WriteSource write_source_of(const CompiledService& service, double offered_per_s
 
 void add_write_sources(const Topology& topology, const System& system,
                        std::vector<PolicyInputs>& inputs_by_group) {
+  enum class Delivery : unsigned char { routed, as_dependency };
   std::map<std::string_view, const CompiledService*> service_by_name;
   for (const CompiledService& service : system.services)
     service_by_name.emplace(service.name, &service);
   const auto add = [&](const std::string& name, double offered_per_s, double share,
-                       std::vector<WriteSource>& out) {
+                       std::vector<WriteSource>& out, Delivery delivery = Delivery::routed) {
     const auto compiled = service_by_name.find(name);
     if (compiled == service_by_name.end()) return;  // this request class has no load
     out.push_back(write_source_of(*compiled->second, offered_per_s, share));
+    if (delivery == Delivery::as_dependency) out.back().former_primary_rate_index.reset();
   };
   for (const TopologyService& service : topology.services) {
     for (const RequestPath& path : service.paths) {
@@ -52,8 +56,13 @@ void add_write_sources(const Topology& topology, const System& system,
       const double share = path.request_class == RequestClass::all ? write_fraction(service) : 1.0;
       for (const std::size_t g : groups_of_steps(path.steps))
         add(name, path.requests_per_s, share, inputs_by_group[g].write_sources);
+      const std::string consumer =
+          path.queue ? queue_consumer_service_name(topology, service, path) : name;
+      for (const WrittenDependency& written : written_dependencies(topology, service, path)) {
+        add(consumer, path.requests_per_s, share * written.share,
+            inputs_by_group[written.group].write_sources, Delivery::as_dependency);
+      }
       if (!path.queue) continue;
-      const std::string consumer = queue_consumer_service_name(topology, service, path);
       add(consumer, path.requests_per_s, 1.0,
           inputs_by_group[path.queue->group].queue_consumer_writes);
       for (const std::size_t g : groups_of_steps(path.queue->downstream_steps))

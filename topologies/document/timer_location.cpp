@@ -40,6 +40,7 @@ SourceSpan locate_distribution_or_related_key(const Settings& settings, SourceSp
     const Settings& replication = settings.map("replication");
     if (replication.has("bandwidth")) return replication.at("bandwidth").value_span;
   }
+  if (distribution.empty() && settings.has("backups")) return settings.at("backups").key_span;
   if (settings.has("detection") && settings.at("detection").value_span.end > 0) {
     return settings.at("detection").value_span;
   }

@@ -96,7 +96,8 @@ struct TopologyGroup {
   std::vector<AnyOfDependency> dependencies;
   std::vector<AnyOfDependency> check_dependencies;  ///< only the health checks need these
   std::optional<std::size_t> quorum_witness;  ///< index of a component that votes but holds no data
-  std::optional<ComponentOrGroupRef> backed_up_by;
+  /// What takes and keeps each of `spec.all_backups()`; nullopt: something that never fails.
+  std::vector<std::optional<ComponentOrGroupRef>> backup_keepers;
   std::vector<ComponentOrGroupRef> failover_dependencies;  ///< a failover needs all of these
   /// By member, then by level: the devices that together fence it. Empty: no member has a device.
   std::vector<std::vector<std::vector<ComponentOrGroupRef>>> fencing_levels;

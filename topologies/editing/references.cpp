@@ -34,9 +34,10 @@ void collect_references_in_map(const YamlValue& map, const Parameter& owner,
     const Parameter* p = find_parameter(schema, key.text);
     if (p == nullptr) p = find_parameter(*owner.nested_schema, key.text);  // of another policy
     if (p == nullptr) continue;
-    // Without its peers or domains, a placement rule would mean something else.
+    // Without its peers or domains, a placement rule would mean something else. A backup without
+    // its keeper would become indestructible.
     const bool is_essential = p->is_required || owner.type == ValueType::choice ||
-                              p->key == "peers" || p->key == "across";
+                              p->key == "peers" || p->key == "across" || p->key == "by";
     path.push_back(key.text);
     collect_references(value, *p, is_essential ? dependent_length : path.size(), path, out);
     path.pop_back();

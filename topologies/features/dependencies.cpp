@@ -139,7 +139,9 @@ void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics) {
     used.insert(alert.dependencies.begin(), alert.dependencies.end());
   for (const TopologyGroup& group : topology.groups) {
     if (group.quorum_witness) used.insert({false, *group.quorum_witness});
-    if (group.backed_up_by) used.insert(*group.backed_up_by);
+    for (const std::optional<ComponentOrGroupRef>& keeper : group.backup_keepers) {
+      if (keeper) used.insert(*keeper);
+    }
     group_members.insert(group.members.begin(), group.members.end());
   }
   std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once

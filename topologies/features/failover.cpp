@@ -1,5 +1,7 @@
 #include "topologies/features/failover.hpp"
 
+#include "topologies/features/data_loss.hpp"
+
 #include <algorithm>
 #include <charconv>
 #include <memory>
@@ -205,6 +207,16 @@ class FailoverAccessCompiler {
     return signals;
   }
 
+  /// Returns one signal per member, true while it reaches `target`; kNone: always.
+  std::vector<SignalId> route_signals(const std::string& name, ComponentOrGroupRef target) {
+    std::vector<SignalId> signals;
+    for (const ComponentOrGroupRef member : group_.members) {
+      signals.push_back(route_signal(fmt::format("{}/{}", name, topology_.name_of(member)),
+                                     topology_.leaf_components(member), target));
+    }
+    return signals;
+  }
+
  private:
   /// Returns the signal that one of `sources` reaches `target` or, if that is a group, one of its
   /// serving members. kNone: always, because the target or the sources have no link.
@@ -282,8 +294,14 @@ void add_failover_inputs(const Topology& topology, const System& system, std::si
                          const std::function<SignalId(ComponentOrGroupRef)>& availability,
                          PolicyInputs& inputs, ModelBuilder& model) {
   const TopologyGroup& group = topology.groups[g];
-  if (group.failover_dependencies.empty() && group.fencing_levels.empty()) return;
+  const bool may_split_writes = system.groups[g].has_network &&
+                                group.policy->uses_replication_streams &&
+                                !std::ranges::all_of(inputs.write_sources, &WriteSource::is_routed);
+  const std::optional<ComponentOrGroupRef> writer =
+      may_split_writes ? first_dependent_writer(topology, g) : std::nullopt;
+  if (group.failover_dependencies.empty() && group.fencing_levels.empty() && !writer) return;
   FailoverAccessCompiler compiler(topology, system, g, graph, availability, model);
+  if (writer) inputs.reaches_writer = compiler.route_signals(group.name + "/writer", *writer);
   if (!group.failover_dependencies.empty()) {
     inputs.reaches_failover_dependencies =
         compiler.access_signals(group.name + "/failover dependencies", group.failover_dependencies);

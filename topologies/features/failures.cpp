@@ -219,27 +219,6 @@ void check_repairs(const Topology& topology, Diagnostics& diagnostics) {
   check_self_dependent_repairs(topology, diagnostics);
 }
 
-void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<std::size_t> data_holders;
-  for (const TopologyGroup& group : topology.groups) {
-    if (!group.policy->stores_data) continue;
-    for (const std::size_t c : group.component_members()) data_holders.insert(c);
-  }
-  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
-  for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    if (data_holders.contains(c)) continue;
-    for (const FailureSpec& mode : topology.components[c].failure_modes()) {
-      if (!mode.destroys_data.is(true)) continue;
-      if (!reported.insert(mode.destroys_data.value_span.begin).second) continue;
-      diagnostics.add_ineffective_key_error(
-          mode.destroys_data,
-          Message(
-              "'{}' is not in a group that replicates data (raid, primary_replica, quorum, queue)",
-              topology.components[c].name));
-    }
-  }
-}
-
 void check_failure_modes(const Topology& topology, Diagnostics& diagnostics) {
   const std::set<std::size_t> scripted_or_fenced = scripted_or_fenced_components(topology);
   for (const TopologyComponent& component : topology.components) {

@@ -18,8 +18,6 @@ std::set<std::size_t> scripted_or_fenced_components(const Topology& topology);
 /// or the plain delay of a `repair_starts` key that has only `or_after`.
 double longest_mean_wait_before_repair_s(const Topology& topology);
 void check_repairs(const Topology& topology, Diagnostics& diagnostics);
-/// Reports `destroys_data` on components that are in no group that stores data.
-void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics);
 void check_failure_modes(const Topology& topology, Diagnostics& diagnostics);
 /// Warns if two members of a group have the same fixed time to failure and the same age.
 void warn_about_identical_fixed_lifetimes(const Topology& topology, Diagnostics& diagnostics);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <map>
 
+#include "topologies/features/data_loss.hpp"
+
 namespace nines {
 namespace {
 
@@ -44,6 +46,8 @@ std::vector<ServiceTrafficFacts::DownstreamGroup> queue_consumers(
 void add_traffic_facts(const Topology& topology, std::vector<GroupFacts>& group_facts) {
   for (const TopologyService& service : topology.services) {
     for (const RequestPath& path : service.paths) {
+      for (const WrittenDependency& written : written_dependencies(topology, service, path))
+        group_facts[written.group].gets_writes_as_dependency = true;
       for (const std::size_t g : path.groups()) {
         ServiceTrafficFacts traffic{service.name, service.span, &service.spec.profile,
                                     path.requests_per_s, path.request_class != RequestClass::reads};
@@ -71,6 +75,7 @@ std::vector<GroupFacts> collect_group_facts(const Topology& topology) {
     const TopologyComponent& component = topology.components[c];
     MemberFacts fact{component.name, component.kind, component.spec.get()};
     fact.has_network_dependency = needs_network_route(topology, component.dependencies);
+    fact.is_in_destructive_domain = is_in_destructive_domain(topology, c);
     const auto stream = stream_to.find(c);
     if (stream == stream_to.end()) return fact;
     fact.stream = stream->second->spec.get();

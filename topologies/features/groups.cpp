@@ -109,6 +109,27 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
   }
 }
 
+/// Replaces each pattern or range in a load balancer's `backup` by the members that it matches.
+void expand_backup_patterns(const Topology& topology, TopologyGroup& group) {
+  std::vector<LocatedName> expanded;
+  for (const LocatedName& pattern : group.spec.backup_members) {
+    Message ignored;  // a malformed range matches nothing, which validation reports
+    const std::vector<std::string> globs = expand_name_range(pattern.name, ignored);
+    bool has_match = false;
+    for (const ComponentOrGroupRef member : group.members) {
+      const std::string& name = member.is_group ? topology.groups[member.index].name
+                                                : topology.components[member.index].name;
+      if (std::ranges::none_of(globs, [&](const auto& glob) { return matches_glob(glob, name); }))
+        continue;
+      has_match = true;
+      if (std::ranges::count(expanded, name, &LocatedName::name) == 0)
+        expanded.push_back({name, pattern.span});
+    }
+    if (!has_match) expanded.push_back(pattern);
+  }
+  group.spec.backup_members.swap(expanded);
+}
+
 }  // namespace
 
 void resolve_members(Topology& topology, NameResolver& names, Diagnostics& diagnostics) {
@@ -121,6 +142,7 @@ void resolve_members(Topology& topology, NameResolver& names, Diagnostics& diagn
         add_members(topology, group, name, added, names, diagnostics);
     }
     if (group.shard) place_shard(topology, group, placement, diagnostics);
+    expand_backup_patterns(topology, group);
   }
 }
 

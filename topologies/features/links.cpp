@@ -66,7 +66,7 @@ void drop_links_replaced_by_expansion(Topology& topology, NameResolver& names) {
 bool is_used_as_node(const Topology& topology, std::size_t c) {
   const ComponentOrGroupRef ref{false, c};
   const auto uses_in_group = [&](const TopologyGroup& group) {
-    return contains(group.members, ref) || group.backed_up_by == ref;
+    return contains(group.members, ref) || std::ranges::count(group.backup_keepers, ref) > 0;
   };
   return std::ranges::any_of(topology.groups, uses_in_group) ||
          topology.depended_on_components_and_groups().contains(ref);

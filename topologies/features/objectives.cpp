@@ -129,13 +129,16 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
       topology.services, [](const auto& service) { return service.spec.writes_per_s() > 0; });
   const bool can_lose_writes = std::ranges::any_of(facts, [&](const GroupFacts& group) {
     const Policy& policy = *topology.groups[static_cast<std::size_t>(&group - facts.data())].policy;
-    return !group.members.empty() && policy.can_lose_writes && policy.can_lose_writes(group);
+    if (group.members.empty()) return false;
+    return (policy.stores_data && group.can_lose_data()) ||
+           (policy.can_lose_writes && policy.can_lose_writes(group));
   });
   if (!can_lose_writes) {
     for (const SpecKey& key : SpecKeys{objectives.rpo, objectives.rpo_time_s}) {
-      diagnostics.add_ineffective_key_error(key,
-                                            "no group can lose writes (only primary_replica, "
-                                            "multi_primary and some quorum and queue groups can)");
+      diagnostics.add_ineffective_key_error(
+          key,
+          "no group can lose writes (only primary_replica, "
+          "multi_primary, raid and some quorum and queue groups can)");
     }
   } else if (!has_writes) {
     diagnostics.add_ineffective_key_error(

@@ -123,13 +123,6 @@ void check_replication_streams(const Topology& topology, Diagnostics& diagnostic
 
 }  // namespace
 
-void resolve_backup_hosts(Topology& topology, NameResolver& names) {
-  for (TopologyGroup& group : topology.groups) {
-    if (group.spec.backup && group.spec.backup->by)
-      group.backed_up_by = names.resolve_dependency(*group.spec.backup->by, true);
-  }
-}
-
 void resolve_replication_streams(Topology& topology, NameResolver& names) {
   for (TopologyComponent& stream : topology.components) {
     if (!stream.has_network_role(NetworkRole::stream) || !stream.spec->to) continue;
@@ -151,7 +144,9 @@ void check_replicated_groups(const Topology& topology, const std::vector<GroupFa
 }
 
 void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnostics) {
-  if (!group.policy->uses_replication_streams || group.members.size() > 1) return;
+  if (!group.policy->uses_replication_streams || group.members.size() > 1 ||
+      !group.backup_keepers.empty())
+    return;
   diagnostics.add_warning(
       group.spec.members.value_span,
       Message("group '{}' has only one member, so there is no replica", group.declared_name()), "");

@@ -8,7 +8,6 @@
 
 namespace nines {
 
-void resolve_backup_hosts(Topology& topology, NameResolver& names);
 void resolve_replication_streams(Topology& topology, NameResolver& names);
 /// Validates replicated groups and replication streams.
 void check_replicated_groups(const Topology& topology, const std::vector<GroupFacts>& facts,

@@ -80,6 +80,27 @@ void check_ride_through_of(const std::string& name, const DependencySpec& spec,
                         write_hint("10min"));
 }
 
+void check_orderly_shutdowns(const Topology& topology, Diagnostics& diagnostics) {
+  const bool can_matter = std::ranges::any_of(topology.groups, [](const TopologyGroup& group) {
+    const GroupSpec& s = group.spec;
+    return s.dynamic_quorum.has_value_or_is_invalid() ||
+           (s.replication && (s.replication->disk_lag || s.replication->conflicts));
+  });
+  for (const TopologyComponent& component : topology.components) {
+    if (component.index_in_name_range > 0) continue;
+    if (!component.spec->dependencies.reserve.has_value_or_is_invalid()) {
+      diagnostics.add_ineffective_key_error(
+          component.spec->shuts_down,
+          Message("'{}' has no 'ride_through'", component.declared_name()));
+    } else if (!can_matter) {
+      diagnostics.add_ineffective_key_error(
+          component.spec->shuts_down,
+          "only a 'dynamic_quorum', a 'disk_lag' or a multi_primary group tells a shutdown from a "
+          "crash");
+    }
+  }
+}
+
 /// A guest inherits the network dependencies of its hosts, but a reserve cannot move with it.
 void check_ride_through_of_hosts(const Topology& topology, Diagnostics& diagnostics) {
   if (!topology.has_links()) return;
@@ -168,6 +189,8 @@ RideThrough* RideThroughCompiler::add_for_component(std::size_t c) {
   if (system_.components[c].has_restart_delay &&
       depends_on_more_than_domains(topology_, component.dependencies))
     reserve.restarted_component = system_.components[c].id;
+  if (component.spec->shuts_down.is(true))
+    system_.components[c].reserve_before_shutdown = model_.nonzero_signal(reserve.is_left);
   return &ride_through;
 }
 
@@ -267,6 +290,7 @@ void check_ride_through_keys(const Topology& topology, Diagnostics& diagnostics)
   for (const TopologyService& service : topology.services)
     check_ride_through_of(service.name, service.spec.dependencies, diagnostics);
   check_ride_through_of_hosts(topology, diagnostics);
+  check_orderly_shutdowns(topology, diagnostics);
 }
 
 void warn_about_endless_batteries(const Topology& topology, Diagnostics& diagnostics) {

@@ -54,7 +54,7 @@ class RideThrough {
 /// Creates the reserves while dependencies are wired, and their reactions once the network exists.
 class RideThroughCompiler {
  public:
-  RideThroughCompiler(const Topology& topology, const System& system, ModelBuilder& model)
+  RideThroughCompiler(const Topology& topology, System& system, ModelBuilder& model)
       : topology_(topology), system_(system), model_(model) {}
 
   // Each returns null if the entry has no `ride_through`. Call each only once for an entry.
@@ -76,7 +76,7 @@ class RideThroughCompiler {
   std::vector<SignalId> compile_reached_signals(const NetworkGraph& graph);
 
   const Topology& topology_;
-  const System& system_;
+  System& system_;
   ModelBuilder& model_;
   std::deque<RideThrough> ride_throughs_;
   std::set<std::size_t> linked_components_;

@@ -5,8 +5,8 @@
 # active server fails, all requests fail until the failure is detected and failover completes. A
 # failure of the standby has no impact. Response time is always that of a single server.
 #
-# Sources: corosync.conf(5) (token 3 s, consensus 3.6 s); Pacemaker Explained (resource-stickiness:
-# no failback). `failover` is the time to start the service on the standby.
+# Sources: corosync.conf(5) (token 3 s, consensus 3.6 s); Pacemaker Explained (no failback if
+# resource-stickiness is above 0). `failover` is the time to start the service on the standby.
 nines: 1
 title: Two servers, active-standby
 source: round  # values without their own source are round-number estimates

@@ -2,12 +2,12 @@
 # Topic: quorum
 #
 # A Galera cluster of three MariaDB servers, all of which accept writes. Each crash stops writes for
-# five seconds, until the others expel the node. The quorum is a majority of the last known members,
+# six seconds, until the others expel the node. The quorum is a majority of the last known members,
 # so a second crash stops the cluster until that node returns or an operator bootstraps it. A node
 # that was down for longer than the gcache lasts needs a full state transfer (SST).
 #
 # Sources: MariaDB documentation: wsrep_provider_options (evs.suspect_timeout 5 s), IST and the
-# GCache.
+# GCache. Not modelled: the pauses when a node rejoins or restarts within seconds.
 nines: 1
 title: Galera cluster with three nodes
 source: round  # values without their own source are round-number estimates
@@ -16,6 +16,7 @@ components:
   application: {kind: client}
   db-[1..3]:
     kind: node
+    restart: 3s
     failures:
       mariadb:  {mttf: 120d, mttr: 5min}
       hardware: {effect: silent, mttf: 4y, mttr: 8h}
@@ -24,7 +25,7 @@ groups:
   db:
     policy: quorum
     members: db-*
-    dynamic_quorum: galera
+    dynamic_quorum: {galera: {expel_after: 6.2s, source: "measured with Galera 26.4.23: 6.0 to 6.5 s"}}
     recovery: 30min        # an operator bootstraps a new primary component
     replication:
       log_retention: 1h    # gcache.size divided by the write rate

@@ -6,8 +6,9 @@
 # broker's session expires. Any two brokers share at least one partition, so a double failure blocks
 # writes to that partition. Compare with kafka-min-insync, which models a single partition.
 #
-# Sources: the settings are those of kafka-min-insync. As in Kafka, the followers of the second six
-# partitions are shifted by one more broker than those of the first six.
+# Sources: the settings are those of kafka-min-insync. As in Kafka with ZooKeeper, the followers of
+# the second six partitions are shifted by one more broker than those of the first six. KRaft
+# shuffles the brokers instead.
 nines: 1
 title: Kafka topic, twelve partitions on six brokers
 source: round  # values without their own source are round-number estimates

@@ -31,6 +31,7 @@ groups:
     members: mongo-*
     witness: arbiter
     write_quorum: 1
+    replication: {lag: 10ms}
     election:
       delay: {takes: 12s, source: "MongoDB 7.0 Manual, Replica Set Elections: a median of at most 12 s"}
 

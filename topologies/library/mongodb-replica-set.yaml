@@ -27,8 +27,9 @@ groups:
     policy: quorum
     members: mongo-*
     election:
-      delay: {takes: lognormal(median=12s p95=20s),
-              source: "derived: MongoDB 7.0 Manual: a median of at most 12 s; the spread is assumed"}
+      delay: {takes: lognormal(median=12s p95=20s), handover: 0.5s,
+              source: {takes: "derived: MongoDB 7.0 Manual: a median of at most 12 s; the spread is assumed",
+                       handover: "measured with MongoDB 7.0.34: under 0.6 s"}}
 
 services:
   documents: {from: application, through: mongo, workload: {reads: 900/s, writes: 100/s}}

@@ -3,7 +3,8 @@
 #
 # Redis with two replicas and Sentinel. Replication is always asynchronous, so a failover loses the
 # most recent writes. By default, failover starts only after the master has been unresponsive for 30
-# seconds. Check default timeouts like this one before tuning anything else.
+# seconds. Check default timeouts like this one before tuning anything else. A master that restarts
+# within that time keeps its role, and has lost the writes since its last snapshot.
 #
 # Sources: Redis documentation, "High availability with Redis Sentinel". After a process crash the
 # next PING is refused immediately; an unreachable host gets its next PING up to a second later. A
@@ -29,7 +30,8 @@ groups:
   redis:
     policy: primary_replica
     members: redis-*
-    replication: {lag: 10ms, data: 4GB, resync: 100MB/s}
+    replication: {lag: 10ms, data: 4GB, resync: 100MB/s, disk_lag: uniform(0s 1min),
+                  source: {disk_lag: "derived: Redis 7, redis.conf: save 60 10000, appendonly no"}}
     detection:   # 30 s after the first failed PING
       heartbeat: {interval: 1s, misses: 31, process_ends: 30s,
                   source: {interval: "Redis 7, High availability with Redis Sentinel: a PING every second",

@@ -10,6 +10,7 @@
 #include "topologies/features/alerts.hpp"
 #include "topologies/features/costs.hpp"
 #include "topologies/features/crews.hpp"
+#include "topologies/features/data_loss.hpp"
 #include "topologies/features/dependencies.hpp"
 #include "topologies/features/domains.hpp"
 #include "topologies/features/experiments.hpp"
@@ -84,7 +85,7 @@ void resolve_features(Topology& topology, NameResolver& names, Diagnostics& diag
   resolve_links(topology, names, diagnostics);
   resolve_all_dependencies(topology, names, diagnostics);
   resolve_repair_preconditions(topology, names, diagnostics);
-  resolve_backup_hosts(topology, names);
+  resolve_backup_keepers(topology, names);
   resolve_session_stores(topology, names);
   resolve_heartbeat_paths_and_witnesses(topology, names);
   resolve_hosts(topology, names, diagnostics);
@@ -134,6 +135,9 @@ void check_unused_entries(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
     if (group.session_store_group) in_use.insert({true, *group.session_store_group});
     in_use.insert(group.members.begin(), group.members.end());
+    for (const std::optional<ComponentOrGroupRef>& keeper : group.backup_keepers) {
+      if (keeper) in_use.insert(*keeper);
+    }
   }
   for (const TopologyService& service : topology.services) {
     in_use.insert({false, service.client_component});

@@ -153,8 +153,9 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
       map_of("repair", repair_schema(),
              "Crew that does the repair. Default: each repair starts immediately."),
       boolean("destroys_data",
-              "Whether the failure destroys the component's data. Its group must then resync or "
-              "rebuild the data."),
+              "Whether the failure destroys the component's data, and the backups that it keeps. "
+              "Its group must then resync, rebuild or restore the data. A failure of a domain "
+              "destroys the data of all components in it."),
       map_of("strike", common_cause_schema(),
              "Common-cause failure, for a failure mode of a domain. The failure damages the "
              "domain's members, and each member needs its own repair. Set `strike` instead of the "
@@ -220,7 +221,7 @@ std::vector<Parameter> independent_component_keys() {
 
 std::vector<Parameter> failable_component_keys() {
   std::vector<Parameter> keys = independent_component_keys();
-  const std::vector<Parameter> dependency_keys = with_reserve_keys(
+  std::vector<Parameter> dependency_keys = with_reserve_keys(
       {tagged_names_key("domain", {NameKind::domain}, {"spread"},
                         "Failure domains that contain the component. If you give a list, the "
                         "component is in all of those domains. With `{spread: […]}`, the "
@@ -234,6 +235,7 @@ std::vector<Parameter> failable_component_keys() {
        dependency_key("depends_on_any",
                       "Redundant dependencies, such as two power feeds: at least one of these "
                       "components, groups or domains must be up.")});
+  dependency_keys.push_back(orderly_shutdown_key());
   keys.insert(keys.end() - 1, dependency_keys.begin(), dependency_keys.end());  // `cost` is last
   return keys;
 }

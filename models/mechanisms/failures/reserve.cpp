@@ -94,6 +94,13 @@ std::vector<Parameter> with_reserve_keys(std::vector<Parameter> keys) {
   return keys;
 }
 
+Parameter orderly_shutdown_key() {
+  return boolean("shuts_down",
+                 "Whether the end of the `ride_through` time stops this component, and all that "
+                 "depend on it, in an orderly way, as a UPS does on low battery. They then lose no "
+                 "unflushed writes, but Galera needs its `recovery`. Default: they crash.");
+}
+
 VariableId add_reserve_variable(const std::string& reserve_name, ModelBuilder& model) {
   return model.add_variable({reserve_name + kReserveVariableSuffix, 0, 1, 1});
 }

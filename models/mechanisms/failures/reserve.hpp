@@ -16,6 +16,9 @@ namespace nines {
 /// Returns `keys` with the keys of a reserve inserted after those for dependencies.
 std::vector<Parameter> with_reserve_keys(std::vector<Parameter> keys);
 
+/// Declares `shuts_down`, which only components and domains have.
+Parameter orderly_shutdown_key();
+
 /// One reserve. It is used while `dependencies_met` is false.
 struct ReserveWiring {
   std::string name;        ///< unique, in the form "owner/…"

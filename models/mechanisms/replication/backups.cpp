@@ -1,6 +1,10 @@
 #include "models/mechanisms/replication/backups.hpp"
 
+#include <algorithm>
 #include <cmath>
+
+#include "models/mechanisms/failures/stops.hpp"
+#include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
 
@@ -10,30 +14,220 @@ std::optional<double> constant_duration_s(const Distribution& duration) {
   return duration.draw(0.5);
 }
 
-BackupSchedule::BackupSchedule(FluidId writes_since_backup, DistributionId interval,
-                               SignalId is_working, const ModelBuilder& model)
-    : writes_since_backup_(writes_since_backup),
-      interval_(interval),
-      is_working_(is_working),
-      period_s_(constant_duration_s(model.distribution(interval)).value_or(0.0)) {}
-
-void BackupSchedule::add_timer_and_watches(const std::string& group, WatchList& watches,
-                                           ModelBuilder& model) {
-  if (!takes_backups()) return;
-  timer_ = model.add_timer(group + "/backup");
-  if (period_s_ > 0) watches.add_signal(is_working_);
+double longest_mean_restore_s(const GroupSpec& spec) {
+  double longest_s = 0.0;
+  for (const BackupSpec& backup : spec.all_backups())
+    longest_s = std::max(longest_s, backup.restore->mean());
+  return longest_s;
 }
 
-void BackupSchedule::update(ReactionContext& context, bool has_source) const {
-  if (!takes_backups() || context.is_pending(timer_)) return;
-  const double period_s = has_source && is_working(context) ? period_s_ : 0.0;
-  if (period_s_ == 0 || !context.try_reset_periodically(writes_since_backup_, period_s))
-    context.start(timer_, interval_);
+Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watches,
+                 ModelBuilder& model) {
+  CompiledGroup::ReplicationMeasures& measures = *group.replication_measures;
+  lost_writes_ = measures.lost_writes;
+  const auto add_counter = [&](const std::string& name) {
+    return lost_writes_ == kNone<MeasureId> ? kNone<FluidId>
+                                            : add_write_counter(group.name + name, model);
+  };
+  const auto make_restore = [&](const std::string& counter_name, const TimeField& time) {
+    return Restore{add_counter(counter_name), model.add_distribution(*time), time.crew};
+  };
+  std::vector<CompiledBackup> declared = group.backups;
+  std::ranges::stable_sort(declared, {}, [](const auto& b) { return b.spec.restore->mean(); });
+  for (const CompiledBackup& source : declared) {
+    const std::string& name = source.spec.name.name;
+    const std::string suffix = name.empty() ? "" : " " + name;
+    Backup backup{source, make_restore("/since the backup" + suffix, source.spec.restore),
+                  model.add_distribution(*source.spec.every)};
+    // Ask the model, which may have made the interval exponential.
+    backup.period_s = constant_duration_s(model.distribution(backup.interval)).value_or(0.0);
+    if (source.can_be_destroyed())
+      backup.exists = model.add_variable({group.name + "/has backup" + suffix, 0, 1, 1});
+    if (backup.period_s > 0) watches.add_signal(source.is_working);
+    watches.add_signal(source.keeper_has_data);
+    for (const FailureModeId mode : source.destroying_modes) watches.add_mode(mode);
+    backups_.push_back(std::move(backup));
+  }
+  if (!takes_backups()) {
+    restart_ = {add_counter("/since the backup"), options.restart_time, options.restart_crew};
+    if (restart_->duration == kNone<DistributionId>)
+      restart_->duration = model.add_distribution(deterministic(0.0));
+  } else if (std::ranges::all_of(declared, &CompiledBackup::can_be_destroyed)) {
+    // Starting again empty takes as long as the slowest restore, so a lost backup saves no time.
+    restart_ = make_restore("/all writes", declared.back().spec.restore);
+  }
+  add_timers(group, options, model);
+  if (!restart_ || measures.data_losses == kNone<MeasureId>) return;
+  measures.unbounded_loss = lost_writes_ != kNone<MeasureId>;
+  measures.unrecoverable_losses = model.add_measure(group.name + "/unrecoverable losses");
+  unrecoverable_loss_counts_.push_back(measures.unrecoverable_losses);
+  if (takes_backups())
+    unrecoverable_loss_counts_.push_back(group.add_measure(kUnrecoverableLossesPerYear, model));
 }
 
-void BackupSchedule::on_timer(ReactionContext& context, bool has_source) const {
-  if (has_source && is_working(context)) context.set_level(writes_since_backup_, 0.0);
-  context.start(timer_, interval_);
+void Backups::add_timers(CompiledGroup& group, const Options& options, ModelBuilder& model) {
+  const auto add_restore_timer = [&](Restore& restore, const std::string& name, Message text) {
+    restore.timer = model.add_timer(group.name + name, std::move(text));
+    group.add_crew_task(restore.crew, restore.timer, restore.duration);
+  };
+  for (Backup& backup : backups_) {
+    const std::string& name = backup.declared.spec.name.name;
+    backup.timer = model.add_timer(group.name + "/backup" + (name.empty() ? "" : " " + name));
+    if (name.empty()) {
+      add_restore_timer(backup.restore, options.timer_name, options.timer_description);
+    } else {
+      add_restore_timer(backup.restore, "/restored from " + name,
+                        Message("{} is restored from the backup {}", group.name, name));
+    }
+  }
+  if (!restart_) return;
+  if (backups_.empty())
+    return add_restore_timer(*restart_, options.timer_name, options.timer_description);
+  add_restore_timer(*restart_, "/started empty",
+                    Message("{} starts again empty, because no backup is left", group.name));
+}
+
+template <class Visit>
+void Backups::for_each_restore(const Visit& visit) const {
+  for (const Backup& backup : backups_) visit(backup.restore);
+  if (restart_) visit(*restart_);
+}
+
+void Backups::declare_randomness(DeclaredRandomness& sources) const {
+  for (const Backup& backup : backups_) sources.add_duration("backup interval", backup.interval);
+  for_each_restore([&](const Restore& r) { sources.add_duration("restore", r.duration); });
+}
+
+// ---- Backups ----
+
+bool Backups::exists(const StateView& state, const Backup& backup) {
+  return backup.exists == kNone<VariableId> || state.variable(backup.exists) != 0;
+}
+
+bool Backups::any_exists(const StateView& state) const {
+  return std::ranges::any_of(backups_, [&](const Backup& b) { return exists(state, b); });
+}
+
+bool Backups::can_be_taken(const StateView& state, const Backup& backup, Source source) {
+  const SignalId is_working = backup.declared.is_working;
+  return source != Source::none && (is_working == kNone<SignalId> || state.value(is_working));
+}
+
+void Backups::apply_destruction(ReactionContext& context, bool is_data_lost) const {
+  for (const Backup& backup : backups_) {
+    if (backup.exists == kNone<VariableId> || !exists(context, backup)) continue;
+    const SignalId keeper_has_data = backup.declared.keeper_has_data;
+    if (!is_being_destroyed(context, backup.declared.destroying_modes) &&
+        (keeper_has_data == kNone<SignalId> || context.value(keeper_has_data)))
+      continue;
+    context.set(backup.exists, 0);
+    context.cancel(backup.restore.timer);
+    if (is_data_lost) on_data_lost(context);
+  }
+}
+
+bool Backups::is_due(WakeReason why) const {
+  return std::ranges::any_of(backups_, [&](const Backup& backup) { return why.is(backup.timer); });
+}
+
+void Backups::take_backup(ReactionContext& context, WakeReason why, Source source,
+                          const std::vector<FluidId>& left_out) const {
+  for (const Backup& backup : backups_) {
+    if (!why.is(backup.timer)) continue;
+    if (can_be_taken(context, backup, source)) {
+      context.set_level(backup.restore.missing_writes, 0.0);
+      for (const FluidId writes : left_out)
+        context.raise_level(backup.restore.missing_writes, writes);
+      if (backup.exists != kNone<VariableId>) context.set(backup.exists, 1);
+    }
+    if (!try_skip(context, backup, source)) context.start(backup.timer, backup.interval);
+  }
+}
+
+/// Returns true if the next backups need no event, because they only empty a fluid or do nothing.
+bool Backups::try_skip(ReactionContext& context, const Backup& backup, Source source) {
+  const bool needs_event = !exists(context, backup) || source == Source::partial;
+  const bool is_renewed = !needs_event && can_be_taken(context, backup, source);
+  return backup.period_s > 0 &&
+         context.try_reset_periodically(backup.restore.missing_writes,
+                                        is_renewed ? backup.period_s : 0.0) &&
+         !needs_event;
+}
+
+void Backups::schedule(ReactionContext& context, Source source) const {
+  for (const Backup& backup : backups_) {
+    if (context.is_pending(backup.timer) || try_skip(context, backup, source)) continue;
+    context.start(backup.timer, backup.interval);
+    const std::optional<double> now_s =
+        backup.period_s > 0 ? context.time_for_skipping_s() : std::nullopt;
+    if (!now_s || *now_s == 0) continue;
+    // A backup that is due now comes after the scripted fault that has led here.
+    const double elapsed_s = std::fmod(*now_s, backup.period_s);
+    context.skip_ahead(backup.timer, elapsed_s == 0 ? backup.period_s : elapsed_s);
+  }
+}
+
+// ---- Writes that no backup holds yet ----
+
+void Backups::set_write_rate(ReactionContext& context, double per_s) const {
+  for_each_restore([&](const Restore& r) { set_inflow(context, r.missing_writes, per_s); });
+}
+
+bool Backups::has_write_rate(const StateView& state, double per_s) const {
+  bool has_rate = true;
+  for_each_restore([&](const Restore& r) {
+    has_rate = has_rate && state.inflow_per_s(r.missing_writes) == per_s;
+  });
+  return has_rate;
+}
+
+void Backups::forget(ReactionContext& context, FluidId lost) const {
+  for_each_restore([&](const Restore& r) { context.lower_level(r.missing_writes, lost, true); });
+}
+
+// ---- Restores ----
+
+void Backups::on_data_lost(ReactionContext& context) const {
+  if (!any_exists(context)) {
+    for (const MeasureId count : unrecoverable_loss_counts_) context.add_reward(count, {});
+  }
+  if (lost_writes_ == kNone<MeasureId>) return;
+  const FluidId lost = best_restore(context).missing_writes;
+  context.add_reward(lost_writes_, {1.0, kNone<DistributionId>, lost});
+  for_each_restore([&](const Restore& older) {
+    if (older.missing_writes != lost) context.lower_level(older.missing_writes, lost, true);
+  });
+  context.set_level(lost, 0.0);
+}
+
+const Backups::Restore& Backups::best_restore(ReactionContext& context) const {
+  constexpr double kRounding = 1e-9;  // backups that were taken together are equally new
+  const Restore* best = nullptr;
+  for (const Backup& backup : backups_) {
+    if (!exists(context, backup)) continue;
+    if (best == nullptr || context.level_of(backup.restore.missing_writes) <
+                               context.level_of(best->missing_writes) * (1.0 - kRounding))
+      best = &backup.restore;
+  }
+  return best != nullptr ? *best : *restart_;
+}
+
+void Backups::update_restore(ReactionContext& context, bool can_restore) const {
+  if (!is_enabled()) return;
+  bool is_restoring = false;
+  for_each_restore([&](const Restore& restore) {
+    if (!can_restore) context.cancel(restore.timer);
+    is_restoring = is_restoring || context.is_pending(restore.timer);
+  });
+  if (!can_restore || is_restoring) return;
+  const Restore& restore = best_restore(context);
+  context.start(restore.timer, restore.duration);
+}
+
+bool Backups::is_restored(WakeReason why) const {
+  bool has_ended = false;
+  for_each_restore([&](const Restore& r) { has_ended = has_ended || why.is(r.timer); });
+  return has_ended;
 }
 
 }  // namespace nines

@@ -1,48 +1,115 @@
-// Periodic backups of a group: counts the writes that a restore from the latest backup would lose.
+// The backups of a group: when they are taken, what destroys them, and what a restore loses.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "engine/contract/builder.hpp"
+#include "models/compiled/compiled.hpp"
+#include "models/specs/group_spec.hpp"
 
 namespace nines {
+
+inline constexpr Measure kUnrecoverableLossesPerYear{
+    "unrecoverable_losses_per_year",
+    "Number of times per year that the group loses all of its data and all of its backups."};
 
 /// Returns the value of a duration that is always the same and finite, else nullopt.
 std::optional<double> constant_duration_s(const Distribution& duration);
 
-/// Part of the reaction that tracks the data of a group. Backups at a constant interval are taken
-/// at its multiples and need no events. Random intervals and the exact solver need a timer.
-class BackupSchedule {
+/// Returns the mean time of the slowest restore; 0 without backups.
+double longest_mean_restore_s(const GroupSpec& spec);
+
+/// Part of the reaction that tracks the data of a group. After a loss of all replicas, it restores
+/// the newest backup that has survived. If there is none, the group starts again empty.
+///
+/// Backups at a constant interval are taken at its multiples and need no events. Random intervals,
+/// a destroyed backup, a partial source and the exact solver need a timer.
+class Backups {
  public:
-  /// Takes no backups.
-  BackupSchedule() = default;
-  /// Each backup empties `writes_since_backup`, unless the optional signal `is_working` is false.
-  BackupSchedule(FluidId writes_since_backup, DistributionId interval, SignalId is_working,
-                 const ModelBuilder& model);
-
-  /// Adds the timer and the watches of the reaction that is added next.
-  void add_timer_and_watches(const std::string& group, WatchList& watches, ModelBuilder& model);
-  bool takes_backups() const { return interval_ != kNone<DistributionId>; }
-  DistributionId interval() const { return interval_; }
-  bool is_due(WakeReason why) const { return why.is(timer_); }
-
-  /// Must be called when the run starts and whenever `has_source` may have changed. `has_source`
-  /// is true while a member can supply the data for a backup.
-  void update(ReactionContext& context, bool has_source) const;
-  /// Takes the backup that `is_due`, if possible, and schedules the next one.
-  void on_timer(ReactionContext& context, bool has_source) const;
-
- private:
-  bool is_working(const StateView& state) const {
-    return is_working_ == kNone<SignalId> || state.value(is_working_);
+  /// For a group that cannot lose all of its data. Every method then does nothing.
+  Backups() = default;
+  struct Options {
+    /// The timer that restores the group's `backup`, or restarts a group without backups.
+    const char* timer_name = "/restored";
+    Message timer_description;
+    /// The time that `restart_crew` needs to start a group without backups; kNone: no time.
+    DistributionId restart_time = kNone<DistributionId>;
+    std::string restart_crew = {};
+  };
+  /// Adds the state, timers and watches for the reaction that is added next. Needs
+  /// `group.replication_measures`.
+  Backups(CompiledGroup& group, const Options& options, WatchList& watches, ModelBuilder& model);
+  void declare_randomness(DeclaredRandomness& sources) const;
+  bool takes_backups() const { return !backups_.empty(); }
+  bool is_enabled() const { return takes_backups() || restart_; }
+  DistributionId slowest_restore() const {
+    return takes_backups() ? backups_.back().restore.duration : restart_->duration;
   }
 
-  FluidId writes_since_backup_ = kNone<FluidId>;
-  DistributionId interval_ = kNone<DistributionId>;
-  SignalId is_working_ = kNone<SignalId>;
-  TimerId timer_ = kNone<TimerId>;
-  double period_s_ = 0.0;  ///< 0: the interval is not constant
+  // ---- Backups ----
+
+  /// What the members that can supply a backup hold. `partial`: others may hold further writes.
+  enum class Source : unsigned char { none, partial, complete };
+  static Source source_if(bool is_complete) {
+    return is_complete ? Source::complete : Source::none;
+  }
+
+  /// Must be called first at every wake, because a repair may take no time.
+  void apply_destruction(ReactionContext& context, bool is_data_lost) const;
+  bool is_due(WakeReason why) const;
+  /// Takes the backup that `is_due`, if possible, and schedules the next one.
+  /// `left_out` counts the writes that a partial source lacks.
+  void take_backup(ReactionContext& context, WakeReason why, Source source,
+                   const std::vector<FluidId>& left_out = {}) const;
+  /// Must be called when the run starts and whenever the source may have changed.
+  void schedule(ReactionContext& context, Source source) const;
+
+  // ---- Writes that no backup holds yet ----
+
+  void set_write_rate(ReactionContext& context, double per_s) const;
+  bool has_write_rate(const StateView& state, double per_s) const;
+  /// Keeps a later restore from counting the writes in `lost` again.
+  void forget(ReactionContext& context, FluidId lost) const;
+
+  // ---- Restores ----
+
+  /// Must be called when the last replica is lost. Counts the writes that no backup has.
+  void on_data_lost(ReactionContext& context) const;
+  /// Runs a restore while `can_restore`. An interrupted restore starts again from the beginning.
+  void update_restore(ReactionContext& context, bool can_restore) const;
+  bool is_restored(WakeReason why) const;
+
+ private:
+  struct Restore {
+    FluidId missing_writes = kNone<FluidId>;  ///< kNone: writes are not counted
+    DistributionId duration = kNone<DistributionId>;
+    std::string crew = {};
+    TimerId timer = kNone<TimerId>;
+  };
+  struct Backup {
+    CompiledBackup declared;
+    Restore restore = {};
+    DistributionId interval{};
+    double period_s = 0.0;  ///< 0: the interval is not constant
+    TimerId timer{};
+    /// 0 from its destruction until the next backup; kNone: nothing destroys it.
+    VariableId exists = kNone<VariableId>;
+  };
+  void add_timers(CompiledGroup& group, const Options& options, ModelBuilder& model);
+  static bool exists(const StateView& state, const Backup& backup);
+  static bool can_be_taken(const StateView& state, const Backup& backup, Source source);
+  static bool try_skip(ReactionContext& context, const Backup& backup, Source source);
+  bool any_exists(const StateView& state) const;
+  const Restore& best_restore(ReactionContext& context) const;
+  template <class Visit>
+  void for_each_restore(const Visit& visit) const;
+
+  std::vector<Backup> backups_;     ///< the quickest restore first, which decides a tie
+  std::optional<Restore> restart_;  ///< nullopt: some backup always survives
+
+  MeasureId lost_writes_ = kNone<MeasureId>;
+  std::vector<MeasureId> unrecoverable_loss_counts_;
 };
 
 }  // namespace nines

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/replication/quorum_catch_up.hpp"
 
 namespace nines {
@@ -29,17 +30,6 @@ QuorumRule::Partitions partitions_of_voters(const DynamicQuorumConfig& config, V
   return config.rule.find_partitions(running, neighbours, view);
 }
 
-/// True if the component, which has just become unusable, was shut down for its own maintenance or
-/// that of its host, or was evicted from a working host.
-bool was_shut_down(const StateView& state, const CompiledComponent& component) {
-  if (!state.is_up(component.id)) return false;
-  if (component.not_leaving != kNone<SignalId> && !state.value(component.not_leaving)) return true;
-  const CompiledComponent* const host = component.current_host(state);
-  if (host == nullptr) return !component.candidate_hosts.empty();
-  return state.value(component.host_usable) ? !state.value(component.started_on_host)
-                                            : was_shut_down(state, *host);
-}
-
 class DynamicQuorum final : public Reaction {
  public:
   using Config = DynamicQuorumConfig;
@@ -55,9 +45,7 @@ class DynamicQuorum final : public Reaction {
     update_suspicions(context, primary != 0 ? primary : largest_partition(context, ~VoterSet{0}));
     if (primary != 0) update_view(context, primary);
     context.set(config_.has_quorum, primary != 0 ? 1 : 0);
-    if (config_.awaits_whole_view != kNone<VariableId> &&
-        (primary != 0 || overdue_voters(context) != 0))
-      context.set(config_.awaits_whole_view, primary != 0 ? 0 : 1);
+    if (config_.awaited_members != kNone<VariableId>) update_awaited_members(context, primary);
     if (config_.not_paused != kNone<VariableId>) {
       const bool is_paused = primary != 0 && view(context) != in_state(context, Config::kInView);
       context.set(config_.not_paused, is_paused ? 0 : 1);
@@ -115,13 +103,15 @@ class DynamicQuorum final : public Reaction {
   /// Returns the partition that has the quorum, or 0.
   VoterSet primary_component(const StateView& state) const {
     const VoterSet current_view = view(state);
-    const bool needs_whole_view = config_.awaits_whole_view != kNone<VariableId> &&
-                                  state.variable(config_.awaits_whole_view) != 0;
+    const int awaited = config_.awaited_members == kNone<VariableId>
+                            ? Config::kMajority
+                            : state.variable(config_.awaited_members);
     VoterSet restored = 0;  // has a majority only with the voters that return to the view
     for (const VoterSet partition : partitions(state)) {
       if (partition == 0) break;
       const VoterSet present = partition & ~in_state(state, Config::kForgotten);
-      if (needs_whole_view && (current_view & ~present) != 0) continue;
+      if (awaited != Config::kMajority && (current_view & ~present) != 0) continue;
+      if (awaited == Config::kExactView && partition != current_view) continue;
       if ((present & up_to_date_members(state)) == 0) continue;
       if (config_.rule.has_majority(present, current_view)) return partition;
       if (config_.counts_returning_voters && restored == 0 &&
@@ -179,10 +169,23 @@ class DynamicQuorum final : public Reaction {
                                });
     if (config_.rule.votes_of(staying) > 0 && (staying & up_to_date_members(context)) != 0) {
       remove_from_view(context, shut_down);
-    } else if (config_.awaits_whole_view != kNone<VariableId> &&
+    } else if (config_.awaited_members != kNone<VariableId> &&
                config_.recovery_timer != kNone<TimerId>) {
       // Galera deletes its saved view (gvwstate.dat) at a clean stop, so it needs a bootstrap.
       set_state(context, shut_down, Config::kForgotten);
+    }
+  }
+  /// Once no member of the view is left running, Galera can only restore the view that it saved on
+  /// disk (`pc.recovery`), and does so only with exactly its members. Without a `recovery`, a
+  /// script is assumed to bootstrap the whole view.
+  void update_awaited_members(ReactionContext& context, VoterSet primary) const {
+    if (primary != 0) return context.set(config_.awaited_members, Config::kMajority);
+    if (overdue_voters(context) == 0) return;
+    const VoterSet running = voters_where([&](const Voter& v) { return context.value(v.usable); });
+    if ((running & view(context)) == 0 && config_.recovery_timer != kNone<TimerId>) {
+      context.set(config_.awaited_members, Config::kExactView);
+    } else if (context.variable(config_.awaited_members) == Config::kMajority) {
+      context.set(config_.awaited_members, Config::kWholeView);
     }
   }
   void update_suspicions(ReactionContext& context, VoterSet in_contact) const {

@@ -15,6 +15,8 @@ struct DynamicQuorumConfig {
   /// A kSuspected voter is in the view but out of contact. A kForgotten one has also lost its
   /// identity in a restart, so its vote stays missing until it has been expelled and joins again.
   enum ViewState : int { kOutOfView, kInView, kSuspected, kForgotten };
+  /// Whom a partition needs to get the quorum. kExactView: the whole view and no other voter.
+  enum AwaitedMembers : int { kMajority, kWholeView, kExactView };
   struct Voter {
     const CompiledComponent* component = nullptr;
     SignalId usable{};                         ///< the voter is running, with or without its data
@@ -38,8 +40,7 @@ struct DynamicQuorumConfig {
   DistributionId recovery_time = kNone<DistributionId>;
   TimerId recovery_timer = kNone<TimerId>;
   VariableId has_quorum{};
-  /// 1 if the quorum was lost and returns only with the whole view; kNone: a majority suffices.
-  VariableId awaits_whole_view = kNone<VariableId>;
+  VariableId awaited_members = kNone<VariableId>;  ///< kNone: always kMajority
   /// 0 while writes wait for a voter to be expelled; kNone: writes never wait.
   VariableId not_paused = kNone<VariableId>;
 };

@@ -46,12 +46,14 @@ bool InSyncSet::is_lost(const StateView& s, Size m) const {
   return primary_up(s) && !is_replicating(s, m);
 }
 
-/// An arbiter records the set (Kafka's controller, Patroni's configuration store). The primary is
-/// assumed to reach it while it reaches the clients and still holds its role and its quorum.
+/// An arbiter records the set (Kafka's controller, Patroni's configuration store). It is the
+/// group's `failover_depends_on`, if any. The primary must also reach the clients, and still hold
+/// its role and its quorum.
 bool InSyncSet::may_change_set(const StateView& s) const {
   const Member& p = member(primary(s));
+  const SignalId reaches_arbiter = set_member(primary(s)).reaches_arbiter;
   return primary_up(s) && s.value(p.could_serve) && s.variable(p.is_superseded) == 0 &&
-         has_quorum(s);
+         has_quorum(s) && (reaches_arbiter == kNone<SignalId> || s.value(reaches_arbiter));
 }
 
 bool InSyncSet::has_quorum(const StateView& s) const {

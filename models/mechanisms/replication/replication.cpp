@@ -6,10 +6,12 @@
 #include <utility>
 
 #include "models/mechanisms/failover/failover.hpp"
+#include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/replication/in_sync_set.hpp"
 #include "models/mechanisms/replication/replication_log.hpp"
 #include "models/mechanisms/replication/replication_queries.hpp"
 #include "models/mechanisms/replication/replication_snapshots.hpp"
+#include "models/mechanisms/replication/unflushed_writes.hpp"
 
 namespace nines {
 namespace {
@@ -27,8 +29,8 @@ void declare_random_sources(const ReplicationConfig& config, DeclaredRandomness&
                         std::array{config.stale_promotion_delay, config.max_lag_for_promotion,
                                    config.async_fallback_delay, config.max_read_staleness});
   sources.add_duration("resync", config.resync_time);
-  sources.add_duration("backup interval", config.backups.interval());
-  sources.add_duration("restore", config.backup_restore_time);
+  config.backups.declare_randomness(sources);
+  sources.add_duration("disk lag", config.disk_lag);
   sources.add_duration("log retention", config.log_retention);
   if (!config.in_sync_set) return;
   sources.add_duration("wait for a replica", config.in_sync_set->max_lag);
@@ -45,17 +47,20 @@ class Replication final : public Reaction, private ReplicationQueries {
     if (config_.log_retention != kNone<DistributionId>) log_.emplace(config_);
     if (std::ranges::count(config_.members, SyncMode::periodic, &Member::mode) > 0)
       snapshots_.emplace(config_);
+    if (config_.disk_lag != kNone<DistributionId>) unflushed_.emplace(config_);
   }
 
   void wake(ReactionContext& c, WakeReason why) const override {
     if (config_.members_can_lose_data) apply_data_loss(c);
+    if (unflushed_) unflushed_->apply_crashes(c);
     if (why.kind == WakeReason::Kind::run_start) {
       if (snapshots_) snapshots_->start(c);
       reconcile_state(c);
       return;
     }
     if (why.is(config_.end_of_instant_timer)) return reconcile_state(c);
-    if (config_.backups.is_due(why)) return config_.backups.on_timer(c, primary_up(c));
+    if (config_.backups.is_due(why))
+      return config_.backups.take_backup(c, why, Backups::source_if(primary_up(c)));
     if (snapshots_) {
       if (snapshots_->try_handle_timer(c, why)) return;
       snapshots_->interrupt(c);
@@ -102,9 +107,6 @@ class Replication final : public Reaction, private ReplicationQueries {
     }
   }
 
-  static void set_fluid_inflow(ReactionContext& c, FluidId fluid, double per_s) {
-    if (fluid != kNone<FluidId> && c.inflow_per_s(fluid) != per_s) c.set_flow_rate(fluid, per_s);
-  }
   static void zero_fluid_level(ReactionContext& c, FluidId fluid) {
     if (fluid != kNone<FluidId>) c.set_level(fluid, 0.0);
   }
@@ -145,16 +147,15 @@ class Replication final : public Reaction, private ReplicationQueries {
     }
     if (fired(config_.async_fallback_timer)) c.set(config_.fell_back_to_async, 1);
     if (fired(config_.stale_promotion_timer)) c.set(config_.stale_promotion_due, 1);
-    if (fired(config_.restore_timer)) restore_backup(c);
+    if (config_.backups.is_restored(why)) resume_after_restore(c);
     if (in_sync_set_) in_sync_set_->on_timer(c, why);
     if (log_) log_->on_timer(c, why);
   }
 
   void apply_data_loss(ReactionContext& c) const {
+    config_.backups.apply_destruction(c, c.variable(config_.any_member_has_data) == 0);
     for (const Member& member : config_.members) {
-      for (const FailureModeId mode : member.data_loss_modes) {
-        if (c.has_failed(mode)) c.set(member.has_data, 0);
-      }
+      if (is_being_destroyed(c, member.component->data_loss_modes)) c.set(member.has_data, 0);
     }
   }
 
@@ -174,10 +175,11 @@ class Replication final : public Reaction, private ReplicationQueries {
   void mark_in_sync(ReactionContext& c, Size m) const {
     const Member& replica = member(m);
     zero_fluid_level(c, replica.backlog);
-    set_fluid_inflow(c, replica.backlog, 0.0);
+    set_inflow(c, replica.backlog, 0.0);
     clear_behind(c, m);
     c.set(replica.has_diverged, 0);
     c.set(replica.has_data, 1);
+    if (unflushed_) c.set(replica.has_crashed, 0);
     c.set(replica.sync_state, Config::kInSync);
   }
 
@@ -198,8 +200,8 @@ class Replication final : public Reaction, private ReplicationQueries {
     for_each_replica(c, [&](Size m) {
       const Member& replica = member(m);
       if (uses_snapshots(m)) c.cancel(replica.transfer_timer);
-      set_fluid_inflow(c, replica.in_flight, 0.0);
-      set_fluid_inflow(c, replica.unsent, 0.0);
+      set_inflow(c, replica.in_flight, 0.0);
+      set_inflow(c, replica.unsent, 0.0);
       if (sync_state(c, m) != Config::kInSync) return;
       if (replica.lag_exceeded != kNone<VariableId>)
         c.set(replica.lag_exceeded, draw_lag_exceeds_limit(c, replica) ? 1 : 0);
@@ -239,7 +241,7 @@ class Replication final : public Reaction, private ReplicationQueries {
     const Member& replica = member(m);
     const bool is_streaming = !uses_snapshots(m) && is_replicating(c, m);
     const bool handed_over = c.variable(config_.handover_target_number) == static_cast<int>(m) + 1;
-    bool may_miss = is_behind(c, m);
+    bool may_miss = is_behind(c, m) || has_crashed(c, m);
     for_each_upstream(c, m, [&](const Member& hop) {
       may_miss = may_miss || hop.unsent != kNone<FluidId> || hop.in_flight != kNone<FluidId>;
     });
@@ -258,21 +260,20 @@ class Replication final : public Reaction, private ReplicationQueries {
         if (hop.in_flight != kNone<FluidId>) add_to_backlog(c, replica, hop, hop.in_flight);
       });
       c.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, replica.backlog});
-      if (config_.writes_since_backup != kNone<FluidId>)
-        c.lower_level(config_.writes_since_backup, replica.backlog, true);
+      config_.backups.forget(c, replica.backlog);
     }
     for (const Member& other : config_.members) {
       zero_fluid_level(c, other.unsent);
-      set_fluid_inflow(c, other.unsent, 0.0);
+      set_inflow(c, other.unsent, 0.0);
       zero_fluid_level(c, other.in_flight);
-      set_fluid_inflow(c, other.in_flight, 0.0);
+      set_inflow(c, other.in_flight, 0.0);
     }
     const int rank = c.variable(replica.behind_rank);
     for_each_replica(c, [&](Size j) {
       if (j == m) return;
       const Member& other = member(j);
       const int other_rank = c.variable(other.behind_rank);
-      if (other_rank > rank || uses_snapshots(j)) {
+      if (other_rank > rank || uses_snapshots(j) || (other_rank == rank && has_crashed(c, j))) {
         if (!lossless) c.lower_level(other.backlog, replica.backlog, !uses_snapshots(j));
       } else {
         if (other_rank < rank) c.set(other.has_diverged, 1);  // ahead of the new primary
@@ -281,6 +282,12 @@ class Replication final : public Reaction, private ReplicationQueries {
       }
       if (c.variable(other.has_diverged) != 0) disconnect(c, j);
     });
+    // A former primary that has crashed still lacks those unflushed writes that were sent.
+    if (has_crashed(c, old_primary)) {
+      c.lower_level(member(old_primary).backlog, replica.backlog, true);
+    } else {
+      zero_fluid_level(c, member(old_primary).backlog);
+    }
     mark_in_sync(c, m);
     zero_fluid_level(c, config_.writes_since_promotion);
     c.set(config_.primary_index, static_cast<int>(m));
@@ -295,14 +302,9 @@ class Replication final : public Reaction, private ReplicationQueries {
     const bool in_sync = lossless && !is_rival_primary(c, old_primary);
     c.set(member(old_primary).sync_state, in_sync ? Config::kInSync : Config::kDisconnected);
     c.set(member(old_primary).has_diverged, lossless ? 0 : 1);
-    zero_fluid_level(c, member(old_primary).backlog);
   }
 
-  void restore_backup(ReactionContext& c) const {
-    if (config_.writes_since_backup != kNone<FluidId>) {
-      c.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, config_.writes_since_backup});
-      zero_fluid_level(c, config_.writes_since_backup);
-    }
+  void resume_after_restore(ReactionContext& c) const {
     Size best = group_size();
     for (Size m = 0; m < group_size(); ++m) {
       if (!c.value(member(m).usable)) continue;
@@ -330,6 +332,7 @@ class Replication final : public Reaction, private ReplicationQueries {
       if (!is_in_lossy_switchover(c)) on_primary_lost(c);
     }
     if (!was_alive && is_alive) on_primary_back(c);
+    if (unflushed_) unflushed_->resume_primary(c);
     rank_behind_replicas(c);
     c.set(config_.primary_alive, is_alive ? 1 : 0);
     apply_role_changes(c);
@@ -344,7 +347,7 @@ class Replication final : public Reaction, private ReplicationQueries {
     discard_rival_writes(c);
     rank_behind_replicas(c);
     if (log_) log_->update(c);
-    if (config_.backups.takes_backups()) config_.backups.update(c, primary_up(c));
+    config_.backups.schedule(c, Backups::source_if(primary_up(c)));
     update_backup_restore(c);
     for_each_replica(c, [&](Size m) { update_lag_exceeded(c, m, is_alive); });
     update_promotable(c);
@@ -502,27 +505,27 @@ class Replication final : public Reaction, private ReplicationQueries {
     const Member* const rival = find_rival_primary(c);
     if (rival != nullptr && rates.rival_per_s > 0) c.set(rival->has_diverged, 1);
     const double rate_per_s = is_alive ? rates.primary_per_s : 0.0;
-    set_fluid_inflow(c, config_.rival_primary_writes, rates.rival_per_s);
-    set_fluid_inflow(c, config_.writes_since_backup, rate_per_s);
-    set_fluid_inflow(c, config_.writes_since_promotion, rate_per_s);
+    set_inflow(c, config_.rival_primary_writes, rates.rival_per_s);
+    config_.backups.set_write_rate(c, rate_per_s);
+    if (unflushed_) unflushed_->update(c, rate_per_s);
+    set_inflow(c, config_.writes_since_promotion, rate_per_s);
     for_each_replica(c, [&](Size m) { update_write_rates(c, m, rate_per_s, is_alive); });
-    set_fluid_inflow(c, member(primary(c)).backlog, 0.0);
+    set_inflow(c, member(primary(c)).backlog, 0.0);
   }
 
   void update_write_rates(ReactionContext& c, Size m, double rate_per_s, bool is_alive) const {
     const Member& replica = member(m);
     const bool in_sync = sync_state(c, m) == Config::kInSync;
-    if (is_alive)
-      set_fluid_inflow(c, replica.unsent, in_sync || !uses_snapshots(m) ? rate_per_s : 0.0);
-    if (is_alive) set_fluid_inflow(c, replica.in_flight, in_sync ? rate_per_s : 0.0);
+    if (is_alive) set_inflow(c, replica.unsent, in_sync || !uses_snapshots(m) ? rate_per_s : 0.0);
+    if (is_alive) set_inflow(c, replica.in_flight, in_sync ? rate_per_s : 0.0);
     // No write is acknowledged without a replica that is still in the in-sync set.
     if (in_sync || is_in_set(c, m)) return;
     if (rate_per_s > 0) mark_behind(c, m);
     if (sync_state(c, m) != Config::kCatchingUp) {
-      set_fluid_inflow(c, replica.backlog, rate_per_s);
+      set_inflow(c, replica.backlog, rate_per_s);
       return;
     }
-    set_fluid_inflow(c, replica.backlog, rate_per_s - replica.max_writes_per_s);
+    set_inflow(c, replica.backlog, rate_per_s - replica.max_writes_per_s);
     if (rate_per_s < replica.max_writes_per_s && !c.is_pending(replica.catch_up_timer))
       c.fire_timer_at_level(replica.backlog, 0.0, replica.catch_up_timer);
   }
@@ -530,13 +533,13 @@ class Replication final : public Reaction, private ReplicationQueries {
   /// True if the current write rates certainly need no reconciliation: usually because the last one
   /// changed them itself, by blocking or admitting writes.
   bool has_applied_write_rates(const StateView& s) const {
-    if (log_ || s.variable(config_.has_rival_primary) != 0) return false;
+    if (log_ || unflushed_ || s.variable(config_.has_rival_primary) != 0) return false;
     const double rate_per_s = primary_up(s) ? write_rates(s).primary_per_s : 0.0;
     const auto has_rate = [&](FluidId fluid) {
       return fluid == kNone<FluidId> || s.inflow_per_s(fluid) == rate_per_s;
     };
     bool is_applied =
-        has_rate(config_.writes_since_backup) && has_rate(config_.writes_since_promotion);
+        config_.backups.has_write_rate(s, rate_per_s) && has_rate(config_.writes_since_promotion);
     for_each_replica(s, [&](Size m) {
       const Member& replica = member(m);
       const bool gets_writes = sync_state(s, m) == Config::kInSync || is_in_set(s, m);
@@ -560,21 +563,20 @@ class Replication final : public Reaction, private ReplicationQueries {
   }
 
   void update_backup_restore(ReactionContext& c) const {
-    if (config_.restore_timer == kNone<TimerId>) return;
+    if (!config_.backups.is_enabled()) return;
     bool any_data = false;
     bool any_usable = false;
     for (Size m = 0; m < group_size(); ++m) {
       any_data = any_data || has_data(c, m);
       any_usable = any_usable || c.value(member(m).usable);
     }
-    if (!any_data && c.variable(config_.any_member_has_data) != 0)
+    if (!any_data && c.variable(config_.any_member_has_data) != 0) {
       c.add_reward(config_.total_data_loss_count, {});
-    c.set(config_.any_member_has_data, any_data ? 1 : 0);
-    if (any_data || !any_usable) {
-      c.cancel(config_.restore_timer);
-    } else if (!c.is_pending(config_.restore_timer)) {
-      c.start(config_.restore_timer, config_.backup_restore_time);
+      config_.backups.on_data_lost(c);
+      for (const Member& emptied : config_.members) zero_fluid_level(c, emptied.backlog);
     }
+    c.set(config_.any_member_has_data, any_data ? 1 : 0);
+    config_.backups.update_restore(c, !any_data && any_usable);
   }
 
   /// Returns true if the primary is up. If a replica can be stale without missing writes, clients
@@ -598,6 +600,18 @@ class Replication final : public Reaction, private ReplicationQueries {
     if (is_outside_set(s, m) && !tolerated && !(is_primary_serving(s) && is_replicating(s, m)))
       return false;
     return !too_far && (s.variable(replica.known_behind) == 0 || tolerated);
+  }
+
+  /// True unless the group knows that the newest writes are gone. It learns that a member has lost
+  /// its data only when that member runs again.
+  bool may_have_newest(const StateView& s) const {
+    for (Size m = 0; m < group_size(); ++m) {
+      if (!has_data(s, m) && s.value(member(m).usable)) continue;
+      if (m == primary(s) || (member(m).can_lead && !is_behind(s, m) &&
+                              !member(m).is_always_stale && !is_outside_set(s, m)))
+        return true;
+    }
+    return false;
   }
 
   void update_promotable(ReactionContext& c) const {
@@ -628,17 +642,9 @@ class Replication final : public Reaction, private ReplicationQueries {
         c.start(config_.stale_promotion_timer, config_.stale_promotion_delay);
       }
     }
-    bool has_newest = false;  // some member still stores the newest writes
-    for (Size m = 0; m < group_size(); ++m) {
-      if (m != p && !member(m).can_lead) continue;
-      has_newest =
-          has_newest ||
-          (has_data(c, m) &&
-           (m == p || (!is_behind(c, m) && !member(m).is_always_stale && !is_outside_set(c, m))));
-    }
     const bool allow_stale =
         !is_serving && (config_.stale_promotion == StalePromotion::at_once ||
-                        c.variable(config_.stale_promotion_due) != 0 || !has_newest);
+                        c.variable(config_.stale_promotion_due) != 0 || !may_have_newest(c));
     const bool unblocked =
         is_serving || any_current || !any_stale || allow_stale || !config_.promotes_standby;
     c.set(config_.lag_allows_failover, unblocked ? 1 : 0);
@@ -648,7 +654,7 @@ class Replication final : public Reaction, private ReplicationQueries {
           m == p || is_up_to_date(c, m) || allow_stale || !config_.promotes_standby;
       c.set(replica.is_promotable, has_data(c, m) && eligible ? 1 : 0);
       const int ranks = static_cast<int>(group_size());
-      const int lag_rank = replica.lag_rank + (is_outside_set(c, m) ? 1 : 0);
+      const int lag_rank = replica.lag_rank + (is_outside_set(c, m) || has_crashed(c, m) ? 1 : 0);
       c.set(replica.promotion_rank, m == p            ? 0
                                     : is_behind(c, m) ? ranks + c.variable(replica.behind_rank)
                                                       : lag_rank);
@@ -658,6 +664,7 @@ class Replication final : public Reaction, private ReplicationQueries {
   std::optional<InSyncSet> in_sync_set_;
   std::optional<ReplicationLog> log_;
   std::optional<ReplicationSnapshots> snapshots_;
+  std::optional<UnflushedWrites> unflushed_;
 };
 
 }  // namespace

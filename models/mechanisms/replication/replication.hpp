@@ -27,12 +27,14 @@ struct ReplicationConfig {
   /// the skipped cycles ship snapshots; see replication_snapshots.hpp.
   enum SnapshotCycle : int { kInterrupted, kUninterrupted, kSkippingIdle, kSkippingTransfers };
   struct Member {
-    SignalId usable{};       ///< the member is running, with or without its data
-    SignalId could_serve{};  ///< usable, and reachable by clients
+    const CompiledComponent* component = nullptr;
+    SignalId usable{};                          ///< the member is running, with or without its data
+    SignalId could_serve{};                     ///< usable, and reachable by clients
+    SignalId reaches_writer = kNone<SignalId>;  ///< see `PolicyInputs`
     VariableId is_active{};
     VariableId failover_state{};
     VariableId is_superseded{};
-    std::vector<FailureModeId> data_loss_modes;  ///< failure modes that destroy the member's data
+
     /// Failure modes that stop acknowledgements but not heartbeats.
     std::vector<FailureModeId> hang_modes;
     std::vector<SignalId> can_reach;           ///< by peer index; kNone or empty: always reachable
@@ -71,6 +73,10 @@ struct ReplicationConfig {
     FluidId backlog{};                ///< acknowledged writes that the replica is missing
     FluidId unsent = kNone<FluidId>;  ///< acknowledged writes not yet sent to the replica
     FluidId in_flight = kNone<FluidId>;
+    // The next two are kNone if writes are on disk when they are acknowledged.
+    FluidId unflushed = kNone<FluidId>;  ///< writes that it holds only in memory
+    /// 1 from a crash until the member has fetched the unflushed writes again, or has lost them.
+    VariableId has_crashed = kNone<VariableId>;
     double excess_lag_probability = 0.0;  ///< P(lag > `max_lag_for_promotion`)
     /// 1 while the replica lags by more than `max_lag_for_promotion`; kNone: no limit.
     VariableId lag_exceeded = kNone<VariableId>;
@@ -95,6 +101,8 @@ struct ReplicationConfig {
       TimerId lag_timer = kNone<TimerId>;            ///< kNone: no `max_lag`
       SignalId not_leaving = kNone<SignalId>;        ///< false during a drain; kNone: never drained
       SignalId can_reach_witness = kNone<SignalId>;  ///< kNone: always
+      /// It can use the group's `failover_depends_on`; kNone: always.
+      SignalId reaches_arbiter = kNone<SignalId>;
     };
     std::vector<Member> members;
     int min_replicas = 0;  ///< writes are rejected while the set has fewer replicas
@@ -140,8 +148,9 @@ struct ReplicationConfig {
   /// How long a replica that is missing writes keeps answering reads; kNone: no limit.
   DistributionId max_read_staleness = kNone<DistributionId>;
   DistributionId resync_time{};
-  BackupSchedule backups;
-  DistributionId backup_restore_time = kNone<DistributionId>;
+  DistributionId disk_lag = kNone<DistributionId>;  ///< kNone: a crash loses nothing
+  WriteBuffer write_buffer = WriteBuffer::process;
+  Backups backups;
 
   VariableId primary_index{};
   VariableId primary_alive{};  ///< the primary is running, has its data and holds its role
@@ -155,14 +164,14 @@ struct ReplicationConfig {
   /// 0 while failover is blocked because all usable replicas are too stale.
   VariableId lag_allows_failover{};
   FluidId rival_primary_writes{};  ///< accepted during split brain; lost when the rival steps down
-  FluidId writes_since_backup = kNone<FluidId>;
+
   /// Writes that the current primary acknowledged; caps backlogs. kNone: no cascaded replicas.
   FluidId writes_since_promotion = kNone<FluidId>;
   TimerId end_of_instant_timer{};
   DistributionId zero_delay{};
   TimerId async_fallback_timer = kNone<TimerId>;
   TimerId stale_promotion_timer = kNone<TimerId>;
-  TimerId restore_timer = kNone<TimerId>;
+
   MeasureId lost_writes{};
   MeasureId total_data_loss_count{};
   MeasureId primary_failure_count{};

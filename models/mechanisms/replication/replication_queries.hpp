@@ -8,6 +8,7 @@
 
 #include "models/mechanisms/failover/failover.hpp"
 #include "models/mechanisms/replication/replication.hpp"
+#include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
 
@@ -30,6 +31,9 @@ class ReplicationQueries {
     return s.variable(member(m).behind_rank) != 0;
   }
   bool has_data(const StateView& s, Size m) const { return s.variable(member(m).has_data) != 0; }
+  bool has_crashed(const StateView& s, Size m) const {
+    return member(m).has_crashed != kNone<VariableId> && s.variable(member(m).has_crashed) != 0;
+  }
   bool is_in_set(const StateView& s, Size m) const {
     const VariableId membership = member(m).set_membership;
     return membership != kNone<VariableId> && s.variable(membership) != Config::kOutOfSet;
@@ -106,16 +110,15 @@ class ReplicationQueries {
   };
   WriteRates write_rates(const StateView& s) const {
     WriteRates rates;
-    double nominal_per_s = 0.0;
+    double unrouted_per_s = 0.0;  // these writes go to the newest primary that can serve
     for (const WriteSource& source : config_.write_sources) {
-      if (source.rate_source == kNone<SignalFunctionId>) {
-        nominal_per_s += s.value(source.service_available) ? 1.0 : 0.0;
+      const double writes_per_s = acknowledged_writes_per_s(s, source);
+      if (!source.is_routed()) {
+        unrouted_per_s += writes_per_s;
         continue;
       }
-      const double former_per_s =
-          s.numeric_output(source.rate_source, source.former_primary_rate_index);
-      rates.primary_per_s +=
-          s.numeric_output(source.rate_source, source.served_rate_index) - former_per_s;
+      const double former_per_s = former_primary_writes_per_s(s, source);
+      rates.primary_per_s += writes_per_s - former_per_s;
       rates.rival_per_s += former_per_s;
     }
     const Member* const rival = find_rival_primary(s);
@@ -124,9 +127,13 @@ class ReplicationQueries {
     // Request routing treats an unpromoted standby as the newest primary, so swap the two rates.
     if (rival != nullptr && s.variable(rival->is_superseded) == 0)
       std::swap(rates.primary_per_s, rates.rival_per_s);
-    const bool to_rival = rival != nullptr && s.value(rival->could_serve) &&
-                          !(primary_up(s) && s.value(member(primary(s)).could_serve));
-    (to_rival ? rates.rival_per_s : rates.primary_per_s) += nominal_per_s;
+    const auto is_in_reach = [&](const Member& m) {
+      return s.value(m.could_serve) &&
+             (m.reaches_writer == kNone<SignalId> || s.value(m.reaches_writer));
+    };
+    const bool to_rival = rival != nullptr && is_in_reach(*rival) &&
+                          !(primary_up(s) && is_in_reach(member(primary(s))));
+    (to_rival ? rates.rival_per_s : rates.primary_per_s) += unrouted_per_s;
     return rates;
   }
   bool uses_snapshots(Size m) const { return member(m).mode == SyncMode::periodic; }

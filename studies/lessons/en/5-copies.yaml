@@ -18,8 +18,8 @@ steps:
       **{lost_writes}** writes are lost, although each of them had been acknowledged to the user.
   - title: Why not wait for the replica?
     topology: two-sites-asynchronous
-    text: With synchronous replication, a write is acknowledged only once both servers have it, 60 ms later. No acknowledged write is lost.
-    question: What does it cost besides the 60 ms?
+    text: With synchronous replication, a write is acknowledged only once both servers have it, after a round trip of 120 ms. No acknowledged write is lost.
+    question: What does it cost besides the 120 ms?
     answers:
       - {text: nothing, below: 1.2}
       - {text: "availability: no writes while either server is down", from: 1.2}

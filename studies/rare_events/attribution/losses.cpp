@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/mechanisms/write_rate.hpp"
 #include "studies/rare_events/attribution/striped_sets.hpp"
 
 namespace nines {
@@ -27,6 +28,7 @@ void DataLossAttribution::on_reward(const ObserverRunView& snapshot, MeasureId m
   if (!(amount > 0)) return;
   for (GroupLossState& group : groups_) {
     const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication_measures;
+    if (measure == replication.unrecoverable_losses) group.is_unrecoverable = true;
     if (measure != replication.lost_writes && measure != replication.data_losses) continue;
     group.root_fault = snapshot.root_cause;
     if (measure == replication.lost_writes) {
@@ -45,20 +47,13 @@ void DataLossAttribution::update_write_rates(const ObserverRunView& snapshot) {
     const bool is_split = replication.loses_split_writes && no_split_brain != kNone<SignalId> &&
                           !state_view.value(no_split_brain);
     double writes_per_s = 0.0;
-    double former_primary_writes_per_s = 0.0;
+    double split_writes_per_s = 0.0;
     for (const WriteSource& source : replication.writes) {
-      if (source.rate_source == kNone<SignalFunctionId>) {
-        writes_per_s += state_view.value(source.service_available) ? 1.0 : 0.0;
-        continue;
-      }
-      writes_per_s += state_view.numeric_output(source.rate_source, source.served_rate_index);
-      if (is_split) {
-        former_primary_writes_per_s +=
-            state_view.numeric_output(source.rate_source, source.former_primary_rate_index);
-      }
+      writes_per_s += acknowledged_writes_per_s(state_view, source);
+      if (is_split) split_writes_per_s += former_primary_writes_per_s(state_view, source);
     }
     group.write_history.set_write_rate(snapshot.time_s, writes_per_s);
-    group.write_history.set_split_brain_write_rate(snapshot.time_s, former_primary_writes_per_s);
+    group.write_history.set_split_brain_write_rate(snapshot.time_s, split_writes_per_s);
     if (!is_split) group.write_history.reset_split_brain_writes(snapshot.time_s);
   }
 }
@@ -66,6 +61,7 @@ void DataLossAttribution::update_write_rates(const ObserverRunView& snapshot) {
 void DataLossAttribution::begin_trunk(const ObserverRunView& snapshot) {
   for (GroupLossState& group : groups_) {
     group.lost_writes = group.data_loss_count = 0.0;
+    group.is_unrecoverable = false;
     group.impairment_overlaps.clear();
   }
   update_write_rates(snapshot);
@@ -75,6 +71,7 @@ void DataLossAttribution::copy_from(const DataLossAttribution& trunk) {
   for (std::size_t i = 0; i < groups_.size(); ++i) {
     groups_[i].write_history.copy_from(trunk.groups_[i].write_history);
     groups_[i].lost_writes = groups_[i].data_loss_count = 0.0;
+    groups_[i].is_unrecoverable = false;
     groups_[i].impairment_overlaps = trunk.groups_[i].impairment_overlaps;
   }
 }
@@ -163,13 +160,11 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
     }
   }
   const MeasureOptions& options = ledger_.measure_options;
-  // A disk array counts no writes, so the loss of its data violates every recovery point objective.
-  const bool is_array_lost =
-      data_losses > 0 && group.compiled->replication_measures->lost_writes == kNone<MeasureId>;
+  const bool is_all_lost = std::exchange(group.is_unrecoverable, false);
   if (options.objectives.rpo_writes &&
-      (is_array_lost || lost_writes > *options.objectives.rpo_writes))
+      (is_all_lost || lost_writes > *options.objectives.rpo_writes))
     counting_.record_objective_violation(ObjectiveKind::rpo_writes, cause_time, ledger_);
-  if (options.objectives.rpo_s && (is_array_lost || recovery_point_s > *options.objectives.rpo_s))
+  if (options.objectives.rpo_s && (is_all_lost || recovery_point_s > *options.objectives.rpo_s))
     counting_.record_objective_violation(ObjectiveKind::rpo_time, cause_time, ledger_);
 }
 
@@ -177,7 +172,8 @@ void DataLossAttribution::end_instant(double t_s) {
   for (GroupLossState& group : groups_) {
     if (group.compiled->replication_measures->lost_writes != kNone<MeasureId>)
       record_impairment_overlaps(group, t_s);
-    if (group.lost_writes > 0 || group.data_loss_count > 0) count_loss(group, t_s);
+    if (group.lost_writes > 0 || group.data_loss_count > 0 || group.is_unrecoverable)
+      count_loss(group, t_s);
   }
 }
 

@@ -43,6 +43,7 @@ class DataLossAttribution {
     double lost_writes = 0.0;                         ///< writes lost in the current instant
     EventSourceId root_fault = kNone<EventSourceId>;  ///< cause of the latest loss
     double data_loss_count = 0.0;                     ///< losses of all data in the current instant
+    bool is_unrecoverable = false;  ///< the last replica or backup was lost in the current instant
   };
   bool is_ongoing(const ImpairmentOverlap& overlap) const;
   void record_impairment_overlaps(GroupLossState& group, double t_s) const;

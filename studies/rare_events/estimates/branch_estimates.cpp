@@ -84,7 +84,11 @@ class RareEventEstimateReplacer {
       to.data_losses_per_year = estimate_per_year(branch_sums.total_data_losses);
     if (!(branch_sums.write_loss_events.x > 0) && !(plain.write_loss_events.x > 0)) return;
     to.lost_writes_per_year = estimate_per_year(branch_sums.lost_writes);
+    const Estimate plain_events = to.write_loss_events_per_year;
     to.write_loss_events_per_year = estimate_per_year(branch_sums.write_loss_events);
+    if (plain_events.value > 0 && to.write_loss_events_per_year.value > 0 &&
+        relative_half_width(plain_events) < relative_half_width(to.write_loss_events_per_year))
+      to.plain_event_count_ratio = plain_events.value / to.write_loss_events_per_year.value;
     if (!branch_sums.extra_measure_sums.contains(kWritesPerLossKey)) return;
     to.writes_per_loss =
         with_quantiles(from.writes_per_loss, branch_sums.extra_measure_sums.at(kWritesPerLossKey));
@@ -152,9 +156,15 @@ class RareEventEstimateReplacer {
     estimate_of_mean->quantiles_s =
         weighted_quantiles(histogram, campaign_.confidence).value_or(Quantiles{});
     if (!has_long_tail(*estimate_of_mean)) return estimate_of_mean;
-    const HistogramTail tail = tail_above(histogram, estimate_of_mean->mean_s.value);
-    estimate_of_mean->share_above_mean = tail.weight / tail_above(histogram, -1.0).weight;
-    estimate_of_mean->mean_of_tail_s = tail.weight > 0 ? tail.weighted_sum / tail.weight : 0.0;
+    const auto share_and_mean_above = [&](double threshold) {
+      const HistogramTail tail = tail_above(histogram, threshold);
+      return std::pair(tail.weight / tail_above(histogram, -1.0).weight,
+                       tail.weight > 0 ? tail.weighted_sum / tail.weight : 0.0);
+    };
+    DurationEstimate& e = *estimate_of_mean;
+    std::tie(e.share_above_mean, e.mean_of_tail_s) = share_and_mean_above(e.mean_s.value);
+    std::tie(e.share_of_outliers, e.mean_of_outliers_s) =
+        share_and_mean_above(kOutlierFactor * e.quantiles_s.p50.value);
     return estimate_of_mean;
   }
 

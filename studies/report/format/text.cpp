@@ -49,6 +49,7 @@ MeasureLineWording measure_line_wording(std::string_view key) {
       {"availability_in_service_hours", {"availability", "in service hours"}},
       {"fail_opens_per_year", {"fails open", ""}},
       {"pauses_per_year", {"member pauses", ""}},
+      {"unrecoverable_losses_per_year", {"all backups lost", ""}},
       {"victims_per_year", {"members stopped", ""}},
       {"work_left_over_per_year", {"rollout overruns", ""}},
       {"releases_undone_per_year", {"rollbacks", ""}}};

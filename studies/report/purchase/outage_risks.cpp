@@ -6,6 +6,7 @@
 #include "models/measures/service_hours.hpp"
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
+#include "studies/report/summary/findings.hpp"
 
 namespace nines::report::purchase {
 namespace {
@@ -133,15 +134,25 @@ std::string long_outages_text(const PurchaseReportFormatter& p, const LongOutage
 std::string lost_writes_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
   const Localiser& i18n = p.i18n;
   if (!(per_year.value > 0)) return i18n("No write was lost in the simulation.");
+  const Estimates& estimates = p.best_design()->assessment.estimates;
   Estimate incidents{0.0, 0.0, 0.0};
-  for (const GroupEstimates& group : p.best_design()->assessment.estimates.groups) {
+  for (const GroupEstimates& group : estimates.groups) {
     if (!group.losses || !group.losses->has_write_rate) continue;
     const Estimate& events = group.losses->write_loss_events_per_year;
     incidents = {incidents.value + events.value, incidents.low + events.low,
                  incidents.high + events.high};
   }
   std::string text = i18n("Lost writes: {} a year", html_tag("b", p.count_text(per_year)));
-  if (incidents.value > 0) {
+  const std::optional<LossProfile> profile =
+      loss_profile(estimates, groups_used_by_any_service(estimates));
+  if (profile && profile->rare) {
+    const auto frequency_of = [&](const LossClass& loss) {
+      return frequency_text(p, scaled(incidents, loss.per_year / incidents.value));
+    };
+    text += i18n(" ({} {}; {} {})", loss_size_text(i18n, profile->typical),
+                 frequency_of(profile->typical), loss_size_text(i18n, *profile->rare),
+                 frequency_of(*profile->rare));
+  } else if (incidents.value > 0) {
     text += i18n(" ({} at a time, {})", format_significant(per_year.value / incidents.value, 2),
                  frequency_text(p, incidents));
   }

@@ -9,6 +9,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/report/format/cause_label.hpp"
@@ -446,6 +447,20 @@ std::string factor_effects_text(const Study& study, const StudyEstimates& estima
   return table.render(style) + "\n";
 }
 
+/// True if the write latency of some service is not shown as the same in all designs.
+bool differs_in_write_latency(const Comparison& comparison) {
+  const auto text_of = [](const ComparedDesign& design, const ServiceEstimates& service) {
+    const std::optional<Estimate> latency_s = write_latency_s(design.estimates, service.name);
+    return latency_s ? format_duration(latency_s->value) : "";
+  };
+  const ComparedDesign& baseline = comparison.designs.front();
+  return std::ranges::any_of(baseline.estimates.services, [&](const ServiceEstimates& service) {
+    return std::ranges::any_of(comparison.designs, [&](const ComparedDesign& design) {
+      return text_of(design, service) != text_of(baseline, service);
+    });
+  });
+}
+
 }  // namespace
 
 std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
@@ -499,6 +514,9 @@ std::string comparison_text(const Comparison& comparison,
   std::vector<std::string> headers{"design", "service"};
   const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
   for (const std::string& header : column_headers(columns, basis)) headers.push_back(header);
+  const bool shows_latency = columns.has_lost_writes && differs_in_write_latency(comparison);
+  const std::ptrdiff_t after_lost_writes = columns.currency.empty() ? 0 : 1;
+  if (shows_latency) headers.insert(headers.end() - after_lost_writes, "write latency");
   TextTable table(headers);
   const DesignDifferenceFormatter formatter(basis);
   TextTable differences({"design", "measure", "difference", "confidence interval", ""});
@@ -509,6 +527,11 @@ std::string comparison_text(const Comparison& comparison,
       if (s.parent_service_index) continue;
       std::vector<std::string> cells{design.name, s.name};
       for (const std::string& cell : default_table_cells(scaled, s, columns)) cells.push_back(cell);
+      if (shows_latency) {
+        const std::optional<Estimate> latency_s = write_latency_s(scaled, s.name);
+        cells.insert(cells.end() - after_lost_writes,
+                     latency_s ? format_duration(latency_s->value) : "");
+      }
       table.add_row(cells);
     }
     for (const DesignDifference& d : design.differences) {

@@ -32,12 +32,33 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
       i18n, basis,
       i18n.in_context("writes")("{}",
                                 format_two_significant_digits(loss.lost_writes_per_year->value)));
+  if (loss.profile && loss.profile->rare) {
+    return i18n("{} on average; {} loses {}, and {}", amount, groups,
+                loss_class_text(i18n, basis, loss.profile->typical),
+                loss_class_text(i18n, basis, *loss.profile->rare));
+  }
+  if (incidents < 0.95 && loss.profile) {
+    return i18n("{} on average; {} loses {}", amount, groups,
+                loss_class_text(i18n, basis, loss.profile->typical));
+  }
   if (incidents < 0.95) {
     return i18n("{} on average; {} loses writes {}", amount, groups, frequency);
   }
   const std::string count = format_two_significant_digits(incidents);
   return i18n("{0}; {2} loses writes in {1} incident{3}", amount, count, groups,
               count == "1" ? "" : "s");
+}
+
+std::string total_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                            const ServiceDataLoss& loss, const std::string& groups) {
+  const double total = loss.data_losses_per_year->value;
+  const std::string frequency = frequency_text(i18n, basis, total);
+  const Estimate unrecoverable = loss.unrecoverable_losses_per_year.value_or(Estimate{});
+  if (!(unrecoverable.value > 0)) return i18n("{} loses all replicas {}", groups, frequency);
+  if (unrecoverable.high >= loss.data_losses_per_year->low && unrecoverable.value > 0.8 * total)
+    return i18n("{} loses all replicas and backups {}", groups, frequency);
+  return i18n("{} loses all replicas {}, and all backups too {}", groups, frequency,
+              frequency_text(i18n, basis, unrecoverable.value));
 }
 
 /// Returns "a", "a or b", "a, b or c", or "a, b or one of 5 others".
@@ -83,6 +104,19 @@ std::vector<std::string> describe_transient_outages(const Localiser& i18n,
   return phrases;
 }
 
+std::string loss_size_text(const Localiser& i18n, const LossClass& loss) {
+  if (loss.recovery_point_s >= 60.0)
+    return i18n("{} of writes", i18n.rough_duration(loss.recovery_point_s));
+  const std::string count = format_two_significant_digits(loss.writes);
+  return count == "1" ? i18n("1 write") : i18n("{} writes", count);
+}
+
+std::string loss_class_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                            const LossClass& loss) {
+  return i18n.in_context("size of a loss, and how often")(
+      "{} {}", loss_size_text(i18n, loss), frequency_text(i18n, basis, loss.per_year));
+}
+
 std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
                            const ServiceDataLoss& loss) {
   const std::string no_write_rate_note =
@@ -101,8 +135,7 @@ std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& bas
   if (loss.write_loss_events_per_year && loss.write_loss_events_per_year->value > 0)
     parts.push_back(lost_writes_text(i18n, basis, loss, groups));
   if (loss.data_losses_per_year && loss.data_losses_per_year->value > 0) {
-    parts.push_back(i18n("{} loses all replicas {}", groups,
-                         frequency_text(i18n, basis, loss.data_losses_per_year->value)));
+    parts.push_back(total_loss_text(i18n, basis, loss, groups));
   }
   if (loss.lacks_write_rate()) parts.push_back(no_write_rate_note);
   return join(parts, "; ");

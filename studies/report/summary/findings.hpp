@@ -21,6 +21,12 @@ inline std::vector<std::string> describe_transient_outages(const Localiser& i18n
 /// Returns "2 times a year", or "once in 40 years" for a rare event. `count` is scaled to `basis`.
 std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count);
 
+/// Returns the size of one loss: "6 writes" or, from a minute on, "12 h of writes".
+std::string loss_size_text(const Localiser& i18n, const LossClass& loss);
+/// Returns size and frequency: "6 writes twice a year", "12 h of writes once in 20 years".
+std::string loss_class_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                            const LossClass& loss);
+
 /// Describes a service's data loss, or says that none was observed. The rates in `loss` must
 /// already be scaled to `basis`.
 std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,

@@ -164,8 +164,12 @@ KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimat
                                                event_rate_text(context, at_most, "incident")))};
     }
   }
-  if (incidents.value > 0)
+  if (loss.profile && loss.profile->rare) {
+    figure.notes.push_back(loss_class_text(i18n, basis, loss.profile->typical));
+    figure.notes.push_back(loss_class_text(i18n, basis, *loss.profile->rare));
+  } else if (incidents.value > 0) {
     figure.notes.push_back(event_rate_text(context, incidents.value, "incident"));
+  }
   if (total_losses.value > 0) {
     figure.notes.push_back(
         i18n("all replicas lost {}", frequency_text(i18n, basis, total_losses.value)));

@@ -537,6 +537,10 @@ void ReferenceSimulator::raise_level(FluidId id, FluidId source, FluidId cap) {
   set_level(id, raised);
 }
 
+double ReferenceSimulator::level_of(FluidId id) {
+  return level_at(state_.fluids[index(id)], model_.fluids[index(id)], state_.now_s);
+}
+
 void ReferenceSimulator::lower_level(FluidId id, FluidId source, bool) {
   advance_fluid_to_now(id);
   advance_fluid_to_now(source);

@@ -55,6 +55,7 @@ class ReferenceSimulator final : public ReactionContext {
   void scale_level(FluidId, double factor) override;
   void raise_level(FluidId, FluidId source, FluidId cap) override;
   void lower_level(FluidId, FluidId source, bool never_goes_negative) override;
+  double level_of(FluidId) override;
   void fire_timer_at_level(FluidId, double level, TimerId) override;
 
  private:

@@ -172,6 +172,7 @@ class GeneratedTopology {
     group["policy"] = policy_.schema.name.c_str();
     group["members"] = "a-*";
     add_required_and_random_keys(group, policy_.schema);
+    if (raid) group["restore"] = random_value(*find_parameter(policy_.schema, "restore"));
     YamlNode& service = root["services"]["s"];
     service.schema = &service_schema();
     service["from"] = "users";

@@ -61,7 +61,7 @@ class WriteConservationChecker final : public Observer {
       if (source.rate_source != id) continue;
       integrate_until(snapshot.time_s);
       served_per_s_ = numbers[source.served_rate_index];
-      former_primary_writes_per_s_ = numbers[source.former_primary_rate_index];
+      former_primary_writes_per_s_ = numbers[*source.former_primary_rate_index];
       offered_per_s_ = numbers[source.served_rate_index - ServiceStateMetrics::kServedRateOffset];
       EXPECT_LE(served_per_s_, offered_per_s_ * (1.0 + 1e-12));
       EXPECT_LE(former_primary_writes_per_s_, served_per_s_ * (1.0 + 1e-12));

@@ -249,6 +249,33 @@ inline const std::vector<GeneratedTopology::FeatureRecipe>& GeneratedTopology::f
          replication["data"] = "100GB";
          replication["resync"] = "20MB/s";
        }},
+      {"backups",
+       [](G& g, YamlNode& root) {
+         g.add_nodes(root, "vault");
+         YamlNode fire = g.failure_mode("500h", "2h");
+         fire["destroys_data"] = "true";
+         root["domains"]["site"]["failures"]["fire"] = std::move(fire);
+         member_component(root)["domain"] = "site";
+         root["components"]["vault"]["domain"] = "site";
+         YamlNode& group = root["groups"]["a"];
+         group.remove("restore");
+         group["backups"]["near"] =
+             g.one_of({"{every: 6h, restore: 1h, by: vault}",
+                       "{every: exponential(mean=6h), restore: 1h, by: site}"});
+         if (g.chance(50)) group["backups"]["far"] = "{every: 7d, restore: 5h}";
+       }},
+      {"disk lag",
+       [](G& g, YamlNode& root) {
+         YamlNode& replication = root["groups"]["a"]["replication"];
+         replication["disk_lag"] = g.one_of({"uniform(0s 1min)", "10min"});
+         if (g.chance(50)) replication["buffered_in"] = "page_cache";
+       }},
+      {"early acknowledgements",
+       [](G& g, YamlNode& root) {
+         YamlNode& group = root["groups"]["a"];
+         group["replication"]["lag"] = g.one_of({"2s", "exponential(mean=1min)"});
+         if (!group["replication"].has("conflicts")) group["write_quorum"] = "1";
+       }},
       {"overload",
        [](G& g, YamlNode& root) {
          member_component(root)["capacity"] = g.one_of({"25/s", "40/s"});

@@ -236,7 +236,7 @@ TEST(Summary, KeepsAPercentSignOnTheLineOfItsNumber) {
 
 TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
   // The longest summaries in the library, including blank and continuation lines.
-  constexpr std::size_t kMaxRowsForOneService = 17;
+  constexpr std::size_t kMaxRowsForOneService = 18;
   constexpr std::size_t kMaxRowsForSeveralServices = 23;
   const std::regex english_words("\\b(the|of|in|and|down|year|with)\\b(?!-)");
   for (const std::string& name : library_topology_names()) {

@@ -66,6 +66,36 @@ TEST(WhatIf, SetsTheValueAtADottedKeyPath) {
                                     {{"every: 91d", "mean: 9d"}});
 }
 
+TEST(WhatIf, RemovesABackupWithItsKeeper) {
+  const LoadResult loaded = load_topology("backups.yaml", R"(nines: 1
+components:
+  users: {kind: client}
+  nas: {kind: storage}
+  db: {kind: node, failures: {disk: {mttf: 1y, mttr: 1h, destroys_data: true}}}
+groups:
+  data: {policy: primary_replica, members: db, replication: {},
+         backups: {near: {every: 1d, restore: 1h, by: nas}, far: {every: 7d, restore: 1d}}}
+services: {s: {from: users, through: data}}
+)",
+                                          {});
+  const WhatIfResult result = apply_what_if(loaded, {{}, {"nas"}});
+  ASSERT_TRUE(result.loaded.topology) << error_text(result.loaded);
+  const std::vector<BackupSpec> backups = result.loaded.topology->groups[0].spec.all_backups();
+  ASSERT_EQ(backups.size(), 1U);
+  EXPECT_EQ(backups[0].name.name, "far");
+}
+
+TEST(BackupMembers, AcceptPatternsAndRanges) {
+  for (const char* listed : {"[web-2, web-3]", "'web-[2..3]'", "['*-2', '*-3', web-3]"}) {
+    const LoadResult loaded = load_shop_topology(
+        {{"members: web-*,", fmt::format("members: web-*, backup: {},", listed)}});
+    ASSERT_TRUE(loaded.topology) << error_text(loaded);
+    const std::vector<LocatedName>& members = loaded.topology->groups[0].spec.backup_members;
+    ASSERT_EQ(members.size(), 2U) << listed;
+    EXPECT_EQ(members[0].name + members[1].name, "web-2web-3");
+  }
+}
+
 TEST(WhatIf, OverridesInheritedValuesOfSingleComponents) {
   const std::string shorter_mttf = "{failures: {crash: {mttf: 30d}}, ";
   expect_what_if_matches_yaml_edits(

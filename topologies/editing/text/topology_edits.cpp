@@ -93,7 +93,8 @@ std::string required_keys_yaml(const MapSchema& schema) {
     text += ", " + p.key + ": {" + (nested.empty() ? "" : nested.substr(2)) + "}";
   };
   for (const Parameter& p : schema.parameters) {
-    if (p.is_required) add_key(p);
+    // A RAID group needs `restore` unless it has backups, which a new one has not.
+    if (p.is_required || p.key == "restore") add_key(p);
   }
   for (const auto& keys : schema.exactly_one_of_keys)
     add_key(*find_parameter(schema, keys.front()));

@@ -120,7 +120,7 @@ TEST(InSyncSet, CanBeLimitedToOneReplica) {
   EXPECT_NEAR(run_set(failback, fault("db-1", 100, 50)).down_s, 9.0 + 2.0, 1e-9);
 }
 
-TEST(InSyncSet, PromotesAReplicaOutsideTheSetIfAllOtherDataIsDestroyed) {
+TEST(InSyncSet, PromotesAReplicaOutsideTheSetOnceAllOthersAreBackWithoutData) {
   const ReplicationRunResult run = simulate_replica_run(fmt::format(
       "nines: 1\ncomponents:\n  users: {{kind: client}}\n"
       "  db-[1..3]: {{kind: node, failures: {{disk: {{time_to_failure: never, time_to_repair: 1h, "
@@ -129,7 +129,7 @@ TEST(InSyncSet, PromotesAReplicaOutsideTheSetIfAllOtherDataIsDestroyed) {
       "services: {{s: {{from: users, through: db, workload: {{writes: 200/s}}}}}}\nfaults:\n{}",
       group_keys(", acknowledged_by: 1"),
       fault("db-1", 100, 500, ", mode: disk") + fault("db-2", 100, 500, ", mode: disk")));
-  EXPECT_NEAR(run.down_s, 9.0, 1e-9);
+  EXPECT_NEAR(run.down_s, 500.0, 1e-9);
   EXPECT_EQ(run.total_data_loss_count, 0);
 }
 

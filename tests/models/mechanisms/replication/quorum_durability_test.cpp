@@ -88,7 +88,7 @@ TEST(QuorumDurability, TotalDataLossLosesTheWritesSinceTheLastBackup) {
   EXPECT_EQ(run.total_data_loss_count, 1);
   ASSERT_EQ(run.writes_per_loss.size(), 1U);
   EXPECT_NEAR(run.writes_per_loss[0], 210 * 10.0, 1e-9);  // writes since the backup at 800 s
-  EXPECT_NEAR(run.loss_times_s[0], 1030.0 + 60.0, 1e-9);
+  EXPECT_NEAR(run.loss_times_s[0], 1010.0, 1e-9);
 }
 
 TEST(QuorumDurability, NewLeaderRollsBackTheWritesItDoesNotHave) {

@@ -402,14 +402,14 @@ TEST(DiskLoss, ReplicaCannotBePromotedUntilItsResyncEnds) {
 }
 
 TEST(DiskLoss, OnThePrimaryLetsAStaleReplicaBePromoted) {
-  // A stale replica normally waits for the primary to return, but here the primary's disk is lost.
+  // A stale replica waits until the primary returns and shows that its disk is lost.
   const std::string keys = "replication: {}";
   const ReplicationRunResult run = simulate_replica_run(
       pair_with_disks_yaml(keys, scripted_fault_yaml("db-2", 100, 150) +
                                      scripted_fault_yaml("db-1", 200, 400, ", mode: disk")));
   ASSERT_EQ(run.writes_per_loss.size(), 1U);
   EXPECT_NEAR(run.writes_per_loss[0], 100.0 * 200.0, 1e-6);
-  EXPECT_NEAR(run.down_s, 50.0, 1e-9);
+  EXPECT_NEAR(run.down_s, 400.0, 1e-9);
 }
 
 TEST(DiskLoss, OnAllMembersLosesWritesSinceTheLastBackup) {

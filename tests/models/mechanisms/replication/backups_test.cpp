@@ -1,0 +1,197 @@
+// Tests several backups and their destruction, in every policy that can have them.
+#include <cmath>
+#include <string>
+
+#include <fmt/format.h>
+
+#include "studies/estimate/data_loss.hpp"
+#include "studies/exact/exact.hpp"
+#include "tests/models/campaigns.hpp"
+#include "tests/models/replica_fixtures.hpp"
+
+namespace nines::test::backups_test {
+namespace {
+
+constexpr const char* kPolicies[] = {"policy: primary_replica, replication: {}",
+                                     "policy: multi_primary, replication: {conflicts: 1 %}",
+                                     "policy: quorum, election: none, write_quorum: 1",
+                                     "policy: raid, level: 1, rebuild: 1s"};
+
+/// Two members and a NAS in one building. A mistake reaches only the members, and an attack also
+/// the NAS and the cloud.
+std::string site_yaml(const std::string& policy, const std::string& backups,
+                      const std::string& faults) {
+  return fmt::format(R"(nines: 1
+domains:
+  building: {{failures: {{fire: {{time_to_failure: never, time_to_repair: 20s,
+      destroys_data: true}}}}}}
+  online: {{failures: {{attack: {{time_to_failure: never, time_to_repair: 0s,
+      destroys_data: true}}}}}}
+  tables: {{failures: {{mistake: {{time_to_failure: never, time_to_repair: 0s,
+      destroys_data: true}}}}}}
+components:
+  users: {{kind: client}}
+  db-[1..2]: {{kind: node, domain: [building, online, tables]}}
+  nas: {{kind: node, domain: [building, online], failures: {{disk: {{time_to_failure: never,
+      time_to_repair: 5s, destroys_data: true}}}}}}
+  cloud: {{kind: node, domain: online}}
+groups:
+  db: {{{}, members: db-*, backups: {{{}}}}}
+services: {{s: {{from: users, through: db, workload: {{reads: 30/s, writes: 10/s}}}}}}
+faults: [{}]
+)",
+                     policy, backups, faults);
+}
+
+std::string fault(const char* target, const char* mode, double at_s) {
+  return fmt::format("{{of: {}, mode: {}, when: {{at: {}s}}}}, ", target, mode, at_s);
+}
+
+const std::string kNas = "local: {every: 30s, restore: 10s, by: nas}, ";
+const std::string kCloud = "remote: {every: 100s, restore: 40s, by: cloud}, ";
+const std::string kTape = "tape: {every: 400s, restore: 90s}, ";
+
+void expect_loss(const std::string& backups, const std::string& faults, double writes,
+                 double down_s) {
+  for (const char* policy : kPolicies) {
+    SCOPED_TRACE(policy + (": " + faults));
+    const ReplicationRunResult run = simulate_replica_run(site_yaml(policy, backups, faults));
+    EXPECT_NEAR(run.total_lost_writes(), writes, 1e-6);
+    EXPECT_NEAR(run.down_s, down_s, 1e-6);
+  }
+}
+
+TEST(Backups, ARestoreUsesTheNewestThatSurvived) {
+  const std::string all = kNas + kCloud + kTape;
+  expect_loss(all, fault("tables", "mistake", 555), 150, 10);
+  expect_loss(all, fault("tables", "mistake", 505), 50, 40);
+  expect_loss(all, fault("building", "fire", 555), 550, 20 + 40);
+  expect_loss(all, fault("online", "attack", 555), 1550, 90);
+}
+
+TEST(Backups, ALossCountsEvenIfTheRunEndsBeforeTheRestore) {
+  expect_loss(kTape + kNas, fault("building", "fire", 990), 1900, 10);
+}
+
+TEST(Backups, TheQuickestOfEquallyNewOnesIsRestored) {
+  expect_loss(kCloud + kNas, fault("tables", "mistake", 610), 100, 10);
+}
+
+TEST(Backups, AllWritesAreLostIfNoneSurvives) {
+  expect_loss(kNas + kCloud, fault("online", "attack", 555), 5550, 40);
+  // The second attack finds only the writes since the group started again.
+  expect_loss(kNas + kCloud, fault("online", "attack", 100) + fault("online", "attack", 555),
+              5550 - 400, 80);
+}
+
+TEST(Backups, ADestroyedOneIsReplacedAtItsNextRegularTime) {
+  const std::string all = kNas + kCloud;
+  expect_loss(all, fault("nas", "disk", 545) + fault("tables", "mistake", 565), 650, 40);
+  expect_loss(all, fault("nas", "disk", 545) + fault("tables", "mistake", 575), 50, 10);
+}
+
+TEST(Backups, ARestoreStartsAgainIfItsBackupIsDestroyed) {
+  expect_loss(kNas + kCloud, fault("tables", "mistake", 555) + fault("nas", "disk", 559), 550,
+              4 + 40);
+}
+
+std::string struck_vault_yaml(const std::string& vault_keys) {
+  return fmt::format(R"(nines: 1
+domains:
+  building: {{failures: {{fire: {{mttf: 5y, strike: {{mode: burnt}}}}}}}}
+components:
+  users: {{kind: client}}
+  db: {{kind: node, domain: building, failures: {{burnt: {{time_to_failure: never, mttr: 1h,
+      destroys_data: true}}}}}}
+  vault: {{kind: storage, domain: building, failures: {{burnt: {{time_to_failure: never,
+      mttr: 1h{}}}}}}}
+groups:
+  data: {{policy: primary_replica, members: db, replication: {{}}, backup: {{every: 1d,
+      restore: 4h, by: vault}}}}
+services: {{shop: {{from: users, through: data, workload: {{writes: 1/s}}}}}}
+)",
+                     vault_keys);
+}
+
+double share_of_years_that_miss_the_rpo(const std::string& yaml, double rpo_s) {
+  Campaign campaign = fixed_runs(kYear_s, 20'000);
+  campaign.measure_options.objectives.rpo_s = rpo_s;
+  return static_cast<double>(run_topology(yaml, campaign).outcome.summary.runs_missing_rpo_time) /
+         20'000;
+}
+
+TEST(Backups, AStrikeThatDestroysTheDataReachesThemUnlessTheirModeSaysNo) {
+  const double any_fire = 1.0 - std::exp(-1.0 / 5);
+  for (const char* keys : {"", ", destroys_data: true"}) {
+    // Even an RPO of more than the run's length is missed.
+    EXPECT_NEAR(share_of_years_that_miss_the_rpo(struck_vault_yaml(keys), 2 * kYear_s), any_fire,
+                5 * std::sqrt(any_fire * (1 - any_fire) / 20'000));
+  }
+  EXPECT_EQ(
+      share_of_years_that_miss_the_rpo(struck_vault_yaml(", destroys_data: false"), 25 * kHour_s),
+      0.0);
+}
+
+/// The backup is missing from a loss of the NAS until its repair and the next backup after that.
+TEST(Backups, UnrecoverableLossesAgreeWithTheExactSolution) {
+  const std::string yaml = R"(nines: 1
+components:
+  users: {kind: client}
+  db: {kind: node, failures: {disk: {mttf: 100d, mttr: 1min, destroys_data: true}}}
+  nas: {kind: storage, failures: {disk: {mttf: 100d, mttr: 10d, destroys_data: true}}}
+groups:
+  data: {policy: primary_replica, members: db, replication: {},
+         backup: {every: exponential(mean=2d), restore: exponential(mean=1min), by: nas}}
+services: {shop: {from: users, through: data, workload: {writes: 1/s}}}
+)";
+  const SimulatedTopology simulated =
+      run_topology(yaml, fixed_runs(100 * kYear_s, quick_or_long<std::uint64_t>(64, 256)));
+  const double exact =
+      solve_exact(*simulated.system, {}).groups[0].extra_measures.at(0).estimate.value;
+  const double share_with_backup = 100.0 / 110 * 100.0 / 102;
+  EXPECT_NEAR(exact, 3.65 * (1 - share_with_backup), 1e-3);
+  expect_agrees(
+      *service_data_loss(simulated.estimates, simulated.service()).unrecoverable_losses_per_year,
+      exact, "unrecoverable losses");
+}
+
+TEST(Backups, AreLostWithTheArrayThatKeepsThem) {
+  const std::string yaml = R"(nines: 1
+components:
+  users: {kind: client}
+  db-[1..3]: {kind: node, failures: {disk: {time_to_failure: never, time_to_repair: 50s,
+      destroys_data: true}}}
+groups:
+  db: {policy: primary_replica, members: db-1, replication: {}, backup: {every: 100s,
+      restore: 10s, by: array}}
+  array: {policy: raid, level: 1, members: [db-2, db-3], rebuild: 1s, restore: 1s}
+services: {s: {from: users, through: db, workload: {writes: 10/s}}}
+faults: [)" + fault("db-1", "disk", 550) +
+                           fault("db-2", "disk", 510);
+  EXPECT_NEAR(simulate_replica_run(yaml + "]").total_lost_writes(), 500, 1e-6);
+  EXPECT_NEAR(simulate_replica_run(yaml + fault("db-3", "disk", 520) + "]").total_lost_writes(),
+              5500, 1e-6);
+}
+
+TEST(LossProfile, SeparatesFailoversFromRestores) {
+  const SimulatedTopology simulated = run_topology(R"(nines: 1
+domains: {data: {failures: {attack: {mttf: 20y, mttr: 1s, destroys_data: true}}}}
+components:
+  staff: {kind: client}
+  db-[1..2]: {kind: node, domain: data, failures: {crash: {mttf: 1y, mttr: 1h}}}
+groups:
+  db: {policy: primary_replica, members: db-*, replication: {lag: 1s}, backup: {every: 1d,
+      restore: 4h}}
+services: {erp: {from: staff, through: db, workload: {writes: 1/s}}}
+)",
+                                                   fixed_runs(kYear_s, 40'000));
+  const LossProfile profile = *service_data_loss(simulated.estimates, simulated.service()).profile;
+  EXPECT_NEAR(profile.typical.writes, 1.0, 0.02);
+  EXPECT_NEAR(profile.typical.per_year, 1.0, 0.03);
+  ASSERT_TRUE(profile.rare);
+  EXPECT_NEAR(profile.rare->recovery_point_s, 12 * kHour_s, 1.5 * kHour_s);
+  EXPECT_NEAR(1.0 / profile.rare->per_year, 20.0, 3.0);
+}
+
+}  // namespace
+}  // namespace nines::test::backups_test

@@ -1,0 +1,7 @@
+nines: 1
+components:
+  users: {kind: client}
+  n-[1..2]: {kind: node, failures: {f: {mttf: 90d, mttr: 4h}}}
+groups:
+  g: {members: n-*, policy: multi_primary, replication: {conflicts: 1 %}, backups: {a: {every: 1d, restore: 1h}}}
+services: {s: {from: users, through: g, workload: {writes: 5/s}}}

@@ -1,7 +1,0 @@
-nines: 1
-components:
-  users: {kind: client}
-  db-[1..3]: {kind: node, failures: {f: {mttf: 200h, mttr: 2h}}}
-
-groups: {db: {policy: multi_primary, members: db-*, replication: {conflicts: 1 %, lag: 5s}}}
-services: {s: {from: users, through: db, workload: {reads: 1/s, writes: 1/s}}}

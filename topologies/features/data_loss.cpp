@@ -1,0 +1,208 @@
+#include "topologies/features/data_loss.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include "engine/base/lists.hpp"
+#include "models/declarations/write_hint.hpp"
+
+namespace nines {
+namespace {
+
+/// Returns `component` and the domains around it. Ends even if the domains form a cycle.
+std::vector<std::size_t> with_enclosing_domains(const Topology& topology, std::size_t component) {
+  std::vector<std::size_t> found{component};
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    for (const std::size_t domain : topology.components[found[i]].failure_domains) {
+      if (!contains(found, domain)) found.push_back(domain);
+    }
+  }
+  return found;
+}
+
+/// Returns the components that hold data or backups, and the domains around them.
+std::set<std::size_t> data_holders(const Topology& topology) {
+  std::set<std::size_t> holders;
+  const auto add = [&](std::size_t c) {
+    if (holders.contains(c)) return;
+    for (const std::size_t holder : with_enclosing_domains(topology, c)) holders.insert(holder);
+  };
+  for (const TopologyGroup& group : topology.groups) {
+    if (!group.policy->stores_data) continue;
+    std::ranges::for_each(group.component_members(), add);
+    for (const std::optional<ComponentOrGroupRef>& keeper : group.backup_keepers) {
+      if (keeper && !keeper->is_group) add(keeper->index);
+    }
+  }
+  return holders;
+}
+
+/// Returns the modes that destroy a backup of `group` on the component or domain `keeper`. A
+/// common cause that destroys the group's data is as bad for the keeper, unless its mode says no.
+std::vector<FailureModeId> modes_that_destroy_backup(const Topology& topology,
+                                                     const TopologyGroup& group,
+                                                     const System& system, std::size_t keeper) {
+  const auto destroys_members = [&](const std::string& mode_name) {
+    return std::ranges::any_of(group.component_members(), [&](std::size_t member) {
+      return std::ranges::any_of(topology.components[member].failure_modes(), [&](const auto& m) {
+        return m.name.name == mode_name && m.destroys_data.is(true);
+      });
+    });
+  };
+  const TopologyComponent& declared = topology.components[keeper];
+  std::vector<FailureModeId> modes = system.components[keeper].data_loss_modes;
+  for (const std::size_t domain : with_enclosing_domains(topology, keeper)) {
+    for (const CompiledFailureMode& cause : system.components[domain].failure_modes) {
+      const std::string& struck = cause.triggered_member_mode;
+      if (struck.empty() || !destroys_members(struck)) continue;
+      if (declared.has_network_role(NetworkRole::domain)) modes.push_back(cause.id);
+      const bool is_unstated = std::ranges::any_of(declared.failure_modes(), [&](const auto& m) {
+        return m.name.name == struck && !m.destroys_data.has_value();
+      });
+      for (const CompiledFailureMode& mode : system.components[keeper].failure_modes) {
+        if (is_unstated && mode.effective_mode_name == struck) modes.push_back(mode.id);
+      }
+    }
+  }
+  return modes;
+}
+
+}  // namespace
+
+void resolve_backup_keepers(Topology& topology, NameResolver& names) {
+  for (TopologyGroup& group : topology.groups) {
+    const bool reports_errors = !group.shard || group.shard->index == 0;
+    for (const BackupSpec& backup : group.spec.all_backups()) {
+      group.backup_keepers.push_back(
+          backup.by ? names.resolve_dependency(*backup.by, reports_errors) : std::nullopt);
+    }
+  }
+}
+
+void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
+  const std::set<std::size_t> holders = data_holders(topology);
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    if (holders.contains(c)) continue;
+    const TopologyComponent& component = topology.components[c];
+    for (const FailureSpec& mode : component.failure_modes()) {
+      if (!mode.destroys_data.is(true) || mode.strike) continue;
+      if (!reported.insert(mode.destroys_data.value_span.begin).second) continue;
+      diagnostics.add_ineffective_key_error(
+          mode.destroys_data,
+          Message("'{}' holds neither a backup nor the data of a group (raid, primary_replica, "
+                  "multi_primary, quorum, queue)",
+                  component.declared_name()));
+    }
+  }
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const TopologyGroup& group = topology.groups[g];
+    if (group.shard && group.shard->index > 0) continue;
+    const std::vector<BackupSpec> backups = group.spec.all_backups();
+    for (std::size_t b = 0; b < backups.size(); ++b) {
+      if (backups[b].every && !(backups[b].every->mean() > 0))
+        diagnostics.add_error(backups[b].every.value_span, "'every' must be greater than 0",
+                              write_hint("1min"));
+      if (group.backup_keepers[b] != ComponentOrGroupRef{true, g}) continue;
+      diagnostics.add_error(backups[b].by.value_span,
+                            Message("group '{}' cannot keep its own backup; expected one of its "
+                                    "members, or something outside it",
+                                    group.declared_name()));
+    }
+  }
+}
+
+bool is_in_destructive_domain(const Topology& topology, std::size_t component) {
+  if (topology.components[component].failure_domains.empty()) return false;
+  return std::ranges::any_of(with_enclosing_domains(topology, component), [&](std::size_t c) {
+    return c != component &&
+           std::ranges::any_of(topology.components[c].failure_modes(), [](const FailureSpec& mode) {
+             return mode.destroys_data.is(true) && !mode.strike;
+           });
+  });
+}
+
+std::vector<WrittenDependency> written_dependencies(const Topology& topology,
+                                                    const TopologyService& service,
+                                                    const RequestPath& path) {
+  if (path.request_class == RequestClass::reads ||
+      (service.has_workload() && !(service.spec.writes_per_s() > 0)))
+    return {};
+  const ComponentOrGroupRef client{false, service.client_component};
+  std::vector<std::pair<ComponentOrGroupRef, ComponentOrGroupRef>> pending;  // target, writer
+  for (const RequestStep& step : path.queue ? path.queue->downstream_steps : path.steps) {
+    for (const std::size_t g : step.groups) {
+      if (topology.groups[g].policy->stores_data) return {};
+      pending.push_back({{true, g}, client});
+    }
+  }
+  const auto follow = [&](const std::vector<AnyOfDependency>& clauses, ComponentOrGroupRef writer) {
+    for (const AnyOfDependency& clause : clauses) {
+      for (const ComponentOrGroupRef target : clause) pending.emplace_back(target, writer);
+    }
+  };
+  if (!path.queue) follow(service.dependencies, client);
+  std::vector<WrittenDependency> written;
+  std::set<ComponentOrGroupRef> visited;
+  while (!pending.empty()) {
+    const auto [ref, writer] = pending.back();
+    pending.pop_back();
+    if (!visited.insert(ref).second) continue;
+    if (!ref.is_group) {
+      follow(topology.components[ref.index].dependencies, ref);
+      continue;
+    }
+    const TopologyGroup& group = topology.groups[ref.index];
+    if (!group.policy->stores_data) {
+      follow({group.members}, writer);
+      follow(group.dependencies, ref);
+    } else if (!group.policy->buffers_writes) {  // without consumers, a queue would only fill up
+      const std::size_t shards = group.shard ? group.shard->shard_count : 1;
+      written.push_back({ref.index, writer, 1.0 / static_cast<double>(shards)});
+      if (group.shard && group.shard->index + 1 < shards)
+        pending.push_back({{true, ref.index + 1}, writer});
+    }
+  }
+  return written;
+}
+
+std::optional<ComponentOrGroupRef> first_dependent_writer(const Topology& topology, std::size_t g) {
+  for (const TopologyService& service : topology.services) {
+    for (const RequestPath& path : service.paths) {
+      for (const WrittenDependency& written : written_dependencies(topology, service, path)) {
+        if (written.group == g) return written.writer;
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+void collect_data_loss_modes(const TopologyComponent& declared, const System& system,
+                             CompiledComponent& component) {
+  for (const CompiledFailureMode& mode : component.failure_modes) {
+    if (mode.destroys_data) component.data_loss_modes.push_back(mode.id);
+  }
+  for (const std::size_t domain : declared.failure_domains)
+    append(component.data_loss_modes, system.components[domain].data_loss_modes);
+}
+
+std::vector<CompiledBackup> compile_backups(
+    const Topology& topology, const TopologyGroup& group, const System& system,
+    const std::function<SignalId(ComponentOrGroupRef)>& availability_of) {
+  std::vector<CompiledBackup> backups;
+  for (BackupSpec& spec : group.spec.all_backups()) {
+    const std::optional<ComponentOrGroupRef>& keeper = group.backup_keepers[backups.size()];
+    CompiledBackup& backup = backups.emplace_back(CompiledBackup{std::move(spec)});
+    if (!keeper) continue;
+    backup.is_working = availability_of(*keeper);
+    if (!keeper->is_group) {
+      backup.destroying_modes = modes_that_destroy_backup(topology, group, system, keeper->index);
+    } else if (const auto& measures = system.groups[keeper->index].replication_measures) {
+      backup.keeper_has_data = measures->has_data;
+    }
+  }
+  return backups;
+}
+
+}  // namespace nines

@@ -1,0 +1,43 @@
+// Where writes are stored and what destroys them: `destroys_data`, backups, and the groups that get
+// writes as a dependency.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "topologies/features/name_resolver.hpp"
+#include "topologies/features/system.hpp"
+
+namespace nines {
+
+void resolve_backup_keepers(Topology& topology, NameResolver& names);
+/// Reports a `destroys_data` that reaches neither a group's data nor a backup, and backups that
+/// cannot be taken.
+void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics);
+/// True if a domain around `component` has a failure mode with `destroys_data`.
+bool is_in_destructive_domain(const Topology& topology, std::size_t component);
+
+struct WrittenDependency {
+  std::size_t group = 0;
+  ComponentOrGroupRef writer;  ///< depends on the group; the client, if the service itself does
+  double share = 1.0;          ///< of the path's writes; below 1 for a shard
+};
+/// Returns the groups that store the writes of `path`, if no group on the path does: the first ones
+/// that store data along each chain of dependencies and nested groups. So the database behind web
+/// servers gets the writes, but the configuration store behind that database does not.
+std::vector<WrittenDependency> written_dependencies(const Topology& topology,
+                                                    const TopologyService& service,
+                                                    const RequestPath& path);
+
+/// Returns the first `writer` of group `g`, if it gets writes as a dependency.
+std::optional<ComponentOrGroupRef> first_dependent_writer(const Topology& topology, std::size_t g);
+
+/// Sets `component.data_loss_modes`. Its domains must have theirs already.
+void collect_data_loss_modes(const TopologyComponent& declared, const System& system,
+                             CompiledComponent& component);
+/// Needs all components and groups wired.
+std::vector<CompiledBackup> compile_backups(
+    const Topology& topology, const TopologyGroup& group, const System& system,
+    const std::function<SignalId(ComponentOrGroupRef)>& availability_of);
+
+}  // namespace nines
