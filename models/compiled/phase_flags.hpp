@@ -1,7 +1,6 @@
 // The state variables with which a reaction tells that its group is in a downtime phase.
 #pragma once
 
-#include <algorithm>
 #include <string>
 
 #include "engine/contract/builder.hpp"
@@ -19,12 +18,13 @@ inline SignalId add_downtime_phase(CompiledGroup& group, DowntimePhase phase, Mo
   return group.downtime_phases.back().signal;
 }
 
-/// Returns the first flag of `phase`, or kNone if the group has no such phase.
+/// Returns the flag that was added for `phase` after `earlier` others, or kNone if there is none.
 inline VariableId phase_flag(const CompiledGroup& group, DowntimePhase phase,
-                             const ModelBuilder& model) {
-  const auto found = std::ranges::find(group.downtime_phases, phase, &PhaseSignal::phase);
-  return found == group.downtime_phases.end() ? kNone<VariableId>
-                                              : model.variable_tested_by(found->signal);
+                             const ModelBuilder& model, std::size_t earlier = 0) {
+  for (const PhaseSignal& added : group.downtime_phases) {
+    if (added.phase == phase && earlier-- == 0) return model.variable_tested_by(added.signal);
+  }
+  return kNone<VariableId>;
 }
 
 }  // namespace nines

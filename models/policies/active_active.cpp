@@ -239,8 +239,8 @@ SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyIn
   config.in_rotation = can_fail_open(spec) ? member.marked_up : member.active;
   config.is_routed_to = member.active;
   config.false_alarm_count = group.failover_measures.false_alarms;
-  config.no_undetected_failure = model.variable_tested_by(group.downtime_phases[2 * i].signal);
-  config.no_undetected_recovery = model.variable_tested_by(group.downtime_phases[2 * i + 1].signal);
+  config.no_undetected_failure = phase_flag(group, DowntimePhase::detection, model, i);
+  config.no_undetected_recovery = phase_flag(group, DowntimePhase::return_to_service, model, i);
   config.detection_count = group.failover_measures.monitored[i].detections;
   config.last_symptom = model.add_bookkeeping_variable(
       {group.name + "/looked/" + member.name(), 0, kAnnouncedDrainSymptom, 0});
@@ -282,10 +282,8 @@ void add_failover_pause(CompiledGroup& group, const PolicyInputs& inputs, const 
                         std::vector<SignalId> in_rotation, ModelBuilder& model) {
   FailoverPauseConfig config;
   config.is_healthy = inputs.member_could_serve;
-  const std::size_t first_wait = tracks_balancer_rotation(spec) ? 2 * group.members.size() : 0;
-  config.not_failing_over = model.variable_tested_by(group.downtime_phases[first_wait].signal);
-  config.not_awaiting_operator =
-      model.variable_tested_by(group.downtime_phases[first_wait + 1].signal);
+  config.not_failing_over = phase_flag(group, DowntimePhase::failover, model);
+  config.not_awaiting_operator = phase_flag(group, DowntimePhase::manual_failover, model);
   config.failover_time = model.add_distribution(*spec.failover);
   config.auto_failover_probability = *spec.automatic;
   if (spec.manual_failover)

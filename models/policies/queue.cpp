@@ -90,7 +90,7 @@ class WriteQueue final : public Reaction {
     bool holder_remains = false;
     for (const Member& member : config_.members) {
       const bool destroyed = is_being_destroyed(context, member.data_loss_modes);
-      if (destroyed && member.missed_writes != kNone<FluidId>) {
+      if (destroyed && holds_some_of_the_backlog(context, member)) {
         context.set_level(member.missed_writes, 0.0);
         context.raise_level(member.missed_writes, config_.backlog);
       }
@@ -115,12 +115,18 @@ class WriteQueue final : public Reaction {
     // Every member holds the now empty backlog.
     for (const Member& member : config_.members) context.set(member.holds_all_queued_writes, 1);
   }
+  bool holds_some_of_the_backlog(ReactionContext& context, const Member& member) const {
+    constexpr double kRounding = 1e-9;
+    return member.missed_writes != kNone<FluidId> &&
+           context.level_of(member.missed_writes) <
+               context.level_of(config_.backlog) * (1.0 - kRounding);
+  }
   /// If a member that is down still has a part of the backlog, loses only the rest.
   bool try_keep_older_writes(ReactionContext& context) const {
     if (config_.members.front().missed_writes == kNone<FluidId>) return false;
     const auto missed = [&](const Member& m) { return context.level_of(m.missed_writes); };
     const Member& best = *std::ranges::min_element(config_.members, {}, missed);
-    if (missed(best) >= context.level_of(config_.backlog) * (1.0 - 1e-9)) return false;
+    if (!holds_some_of_the_backlog(context, best)) return false;
     context.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, best.missed_writes});
     context.lower_level(config_.backlog, best.missed_writes, true);
     for (const Member& member : config_.members) {

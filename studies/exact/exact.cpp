@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -104,18 +105,40 @@ void set_session_metrics(const SessionMeasures& sessions, double lost_per_s,
   if (started_per_s > 0) out.session_loss_probability = lost_per_s / started_per_s;
 }
 
-std::vector<double> compute_reward_rates(const Model& model, const StateSpace& space,
-                                         const Vector& probability) {
-  std::vector<double> rewards_per_s(model.measure_names.size(), 0.0);
-  std::map<std::uint32_t, Vector> levels;
-  std::vector<Vector> means = solve_mean_levels(space.chain, probability, space.fluids);
-  for (std::size_t f = 0; f < means.size(); ++f) {
-    levels[static_cast<std::uint32_t>(space.fluids[f].fluid)] = std::move(means[f]);
+/// Returns the fluids that `rewards` read, and those that flow into them.
+static std::vector<StateSpace::FluidDynamics> fluids_behind(
+    const std::vector<StateSpace::RewardRate>& rewards, const StateSpace& space) {
+  std::set<FluidId> needed;
+  for (const StateSpace::RewardRate& reward : rewards) needed.insert(reward.fluid);
+  for (std::size_t before = 0; before != needed.size();) {
+    before = needed.size();
+    for (const StateSpace::FluidDynamics& fluid : space.fluids) {
+      if (!needed.contains(fluid.fluid)) continue;
+      for (const auto& transfer : fluid.transfers) needed.insert(transfer.source);
+    }
   }
-  for (const StateSpace::RewardRate& reward : space.reward_rates) {
-    const double weight = reward.fluid == kNone<FluidId>
-                              ? probability[reward.state]
-                              : levels.at(static_cast<std::uint32_t>(reward.fluid))[reward.state];
+  std::vector<StateSpace::FluidDynamics> fluids = space.fluids;
+  std::erase_if(fluids, [&](const auto& fluid) { return !needed.contains(fluid.fluid); });
+  return fluids;
+}
+
+std::vector<double> compute_reward_rates(const System& system, const StateSpace& space,
+                                         const Vector& probability) {
+  std::vector<StateSpace::RewardRate> rewards = space.reward_rates;
+  for (const CompiledGroup& group : system.groups) {
+    const auto& measures = group.replication_measures;
+    if (measures && measures->unbounded_loss)
+      std::erase_if(rewards, [&](const auto& r) { return r.measure == measures->lost_writes; });
+  }
+  const std::vector<StateSpace::FluidDynamics> fluids = fluids_behind(rewards, space);
+  std::vector<Vector> means = solve_mean_levels(space.chain, probability, fluids);
+  std::map<FluidId, Vector> levels;
+  for (std::size_t f = 0; f < means.size(); ++f) levels[fluids[f].fluid] = std::move(means[f]);
+
+  std::vector<double> rewards_per_s(system.model->measure_names.size(), 0.0);
+  for (const StateSpace::RewardRate& reward : rewards) {
+    const double weight = reward.fluid == kNone<FluidId> ? probability[reward.state]
+                                                         : levels.at(reward.fluid)[reward.state];
     rewards_per_s[index(reward.measure)] += weight * reward.amount_per_s;
   }
   return rewards_per_s;

@@ -45,7 +45,8 @@ void set_session_metrics(const SessionMeasures& sessions, double lost_per_s,
                          double can_start_fraction, ExactService& out);
 
 /// Returns the steady-state rate per second at which each measure, such as failovers, accrues.
-std::vector<double> compute_reward_rates(const Model& model, const StateSpace& space,
+/// Lost writes that grow with the age of the system have no such rate, and are left out.
+std::vector<double> compute_reward_rates(const System& system, const StateSpace& space,
                                          const Vector& probability);
 
 struct SolvedModule {

@@ -96,7 +96,7 @@ std::size_t module_element_of_leaf(const Model& model, const ModulePartition& mo
   }
 }
 
-SolvedModule solve_module(const Model& model, const ExactSolverOptions& request,
+SolvedModule solve_module(const System& system, const ExactSolverOptions& request,
                           const StateSpace& space, const LeafSignalValueRecorder& recorder) {
   const MarkovChain& chain = space.chain;
   SolvedModule module;
@@ -119,7 +119,7 @@ SolvedModule solve_module(const Model& model, const ExactSolverOptions& request,
   } catch (const TransientTooExpensive& error) {
     module.transient_error = error.what();
   }
-  module.rewards_per_s = compute_reward_rates(model, space, steady.probability);
+  module.rewards_per_s = compute_reward_rates(system, space, steady.probability);
   return module;
 }
 
@@ -154,7 +154,7 @@ std::vector<SolvedModule> solve_modules(const System& system, const ExactSolverO
         was_merged = !space;
         if (space) {
           SolvedModule& module = solved_by_atoms[module_atoms[k]] =
-              solve_module(model, request, *space, recorder);
+              solve_module(system, request, *space, recorder);
           // In a `ModulePartition`, the lowest element indices are the components.
           for (const std::size_t atom : module_atoms[k]) {
             if (atom < model.components.size()) {

@@ -205,7 +205,7 @@ class SingleChainSolver {
     solution.residual = steady.residual;
     steady_probability_by_state_ = steady.probability;
     steady_probability_by_summary_ = recorder_.summary_probabilities(steady_probability_by_state_);
-    rewards_per_s_ = compute_reward_rates(*system_.model, space_, steady_probability_by_state_);
+    rewards_per_s_ = compute_reward_rates(system_, space_, steady_probability_by_state_);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
       solution.services.push_back(solve_service(s));
     }
