@@ -101,7 +101,7 @@ int main(int argc, char** argv) {
   QCommandLineParser parser;
   parser.setApplicationDescription(
       "Draw, simulate and inspect high-availability topologies.\n\nExamples:\n  nines-gui "
-      "web-shop\n"
+      "online-shop\n"
       "  nines-gui manifests/ nodes.json\n"
       "  nines-gui --export shop.yaml --charts charts");
   parser.addPositionalArgument("FILE",

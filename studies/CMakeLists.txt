@@ -51,7 +51,7 @@ if(pybind11_FOUND)
   pybind11_add_module(nines_python MODULE NO_EXTRAS python/module.cpp)
   set_target_properties(nines_python PROPERTIES OUTPUT_NAME nines UNITY_BUILD OFF
     LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/python)
-  target_link_libraries(nines_python PRIVATE nines_studies nines_quick)
+  target_link_libraries(nines_python PRIVATE nines_report nines_quick)
   install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER} COMPONENT python)
   if(SKBUILD)  # a wheel has no share folder; see topologies/document/library.cpp
     install(DIRECTORY ../topologies/library DESTINATION nines_data/topologies COMPONENT python)

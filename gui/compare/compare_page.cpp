@@ -420,6 +420,7 @@ void ComparePage::start_comparison() {
   comparison_.reset();
   update_design_list();
   Campaign campaign = default_campaign(*designs_.front().topology);
+  campaign.checks_assumptions = true;
   if (run_count_box_->value() == run_count_box_->minimum())
     campaign.sampling = Sampling::with_rare_events;
   if (campaign.sampling == Sampling::fixed_run_count)

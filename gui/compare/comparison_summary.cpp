@@ -11,6 +11,7 @@
 #include "gui/style/formatting.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
@@ -308,12 +309,26 @@ class SideBySideLayout {
     if (figures_first) add_figures();
     add_diagrams_and_changes();
     if (has_figures && !figures_first) add_figures();
+    add_assumptions();
   }
 
  private:
   double column_x(std::size_t i) const { return static_cast<double>(i) * (width_ + kColumnGap); }
   void add_rules() {
     for (std::size_t i = 0; i < 3; ++i) page_.add_horizontal_rule({column_x(i), y_}, width_);
+  }
+
+  void add_assumptions() {
+    const report::Localiser i18n(ui_language());
+    for (const DesignInComparison& design : designs_) {
+      const std::string assumed =
+          design.result != nullptr ? report::assumed_text(i18n, design.result->estimates) : "";
+      if (assumed.empty()) continue;
+      y_ = page_
+               .add_text(design.name + " · " + to_qstring(i18n("Assumed: {}.", assumed)),
+                         {FontSize::body, &Theme::warning}, {0, y_ + kSpacing}, page_.width())
+               .bottom();
+    }
   }
 
   void add_headings() {

@@ -648,7 +648,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
   }
   const QString range = format_allowed_range(*p);
   if (!range.isEmpty()) html += "<br/>" + range.toHtmlEscaped();
-  if (!p->default_text.empty()) {
+  if (!p->default_text.empty() && !p->has_conditional_default) {
     html += "<br/>" + tr("Default: %1 (%2)")
                           .arg(to_qstring(p->default_text).toHtmlEscaped(),
                                translate_text(p->default_rationale).toHtmlEscaped());

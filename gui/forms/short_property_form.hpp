@@ -82,6 +82,7 @@ class ShortPropertyForm final : public QScrollArea {
   void add_service_rows();
   void add_workload_row(const TopologyService& service, const char* key, const QString& example);
   void add_group_rows(const TopologyGroup& group, const KeyPath& path);
+  void add_group_capacity_row(const TopologyGroup& group);
   void add_replication_rows(const TopologyGroup& group, const KeyPath& path);
   void add_lag_row(const ReplicaFeed& feed, const ValueWriter& write);
   void add_write_rate_row(const TopologyGroup& group);

@@ -153,6 +153,7 @@ void ShortPropertyForm::add_group_rows(const TopologyGroup& group, const KeyPath
     if (find_parameter(group.policy->schema, key) != nullptr && !is_refused)
       add_value_row({path[0], path[1], key}, group.source.get(), tr("majority"));
   }
+  add_group_capacity_row(group);
   if (can_choose_primary(group)) {
     const Topology& topology = document_.displayed_topology();
     std::vector<ComponentOrGroupRef> members = group.members;
@@ -168,6 +169,31 @@ void ShortPropertyForm::add_group_rows(const TopologyGroup& group, const KeyPath
   }
   if (has_replica_feeds(group)) add_replication_rows(group, path);
   if (group.source->has_or_invalid("detection")) add_failover_rows(group, path);
+}
+
+/// Sets the capacity of all members, since one without a capacity would be unlimited.
+void ShortPropertyForm::add_group_capacity_row(const TopologyGroup& group) {
+  const Topology& topology = document_.displayed_topology();
+  std::vector<std::string> names;
+  std::set<std::string> capacities;
+  for (const ComponentOrGroupRef ref : group.members_across_shards()) {
+    if (ref.is_group || !topology.components[ref.index].has_network_role(NetworkRole::end_point))
+      return;
+    names.push_back(topology.name_of(ref));
+    capacities.insert(topology.components[ref.index].spec->capacity_per_s.text);
+  }
+  if (names.size() < 2) return;
+  const QString label = tr("Capacity of each");
+  QLineEdit* const field =
+      make_line_edit({"groups", group.declared_name(), "capacity"}, label,
+                     capacities.size() == 1 ? to_qstring(*capacities.begin()) : QString(), {},
+                     [names](EditableYamlText& edit, const std::string& value) {
+                       return edit_entries_of(edit, names, [&](const KeyPath& entry) {
+                         return write_typed_value(edit, {entry[0], entry[1], "capacity"}, value);
+                       });
+                     });
+  field->setPlaceholderText(capacities.size() == 1 ? tr("e.g. 250/s") : tr("Mixed"));
+  add_labelled_row(label, field);
 }
 
 void ShortPropertyForm::add_replication_rows(const TopologyGroup& group, const KeyPath& path) {
@@ -297,7 +323,9 @@ void ShortPropertyForm::add_stream_rows(const ReplicaFeed& feed) {
   if (!waits_for_replica(feed) && feed.group->source->has("stale_promotion") &&
       std::ranges::any_of(replica_feeds(topology, *feed.group), waits_for_replica)) {
     Choices choices{{tr("Never"), "never"}, {tr("At once"), "at_once"}};
-    const std::string& current = feed.group->source->chosen_alternative("stale_promotion");
+    const std::string current = feed.group->spec.counts_lag_as_stale()
+                                    ? feed.group->source->chosen_alternative("stale_promotion")
+                                    : "never";
     if (current == "after" || current == "within") {
       const QString time =
           to_qstring(feed.group->source->map("stale_promotion").at(current).source_text);

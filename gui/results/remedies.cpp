@@ -6,6 +6,7 @@
 #include "gui/results/summary_sections.hpp"
 #include "gui/results/value_dialog.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/default_settings.hpp"
 
 namespace nines::gui {
 namespace {
@@ -35,8 +36,8 @@ PaintedPage::Button describe_remedy_button(const report::Remedy& remedy) {
       return {Results::tr("Set an RPO…"), "set-rpo", ButtonRole::link};
     case RemedyKind::set_write_rate:
       return {Results::tr("Enter a write rate…"), "set-write-rate"};
-    case RemedyKind::set_failover_times:
-      return {Results::tr("Set the times"), "set-failover-times"};
+    case RemedyKind::enter_typical_values:
+      return {Results::tr("Enter typical values"), "enter-typical-values"};
     case RemedyKind::set_placement:
       return {Results::tr("Set the placement"), "set-placement"};
     case RemedyKind::show_spofs:
@@ -134,6 +135,13 @@ void Remedies::apply(const report::Remedy& remedy) {
     auto* const dialog = new ValueDialog(document_, *question, dialog_parent_);
     connect(dialog, &QDialog::accepted, this, [this, remedy] { Q_EMIT design_edited(remedy); });
     dialog->open();
+  } else if (remedy.kind == RemedyKind::enter_typical_values) {
+    const auto enter = [&](EditableYamlText& edit) {
+      return enter_typical_values(edit, remedy.idealisations);
+    };
+    if (document_.validated_topology() &&
+        document_.apply_edit(Results::tr("Enter typical values"), enter))
+      Q_EMIT design_edited(remedy);
   } else if (!adds_redundancy(remedy)) {
     Q_EMIT requested(remedy);
   } else if (document_.make_redundant(to_qstring(remedy.subject)).isEmpty()) {

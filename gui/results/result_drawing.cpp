@@ -122,6 +122,13 @@ QString mark_utilisation(Diagram& diagram, const DisplayedSimulationResult& snap
       mean = std::max(mean, utilisation_of(*average, diagram.topology().components[c].name));
       peak = std::max(peak, utilisation_of(highest, diagram.topology().components[c].name));
     }
+    for (const std::size_t c : diagram.table_layout().rows[r].components) {
+      const TopologyComponent& component = diagram.topology().components[c];
+      if (!(peak > 0) || component.spec->capacity_per_s) continue;
+      diagram.set_status_mark(to_qstring(component.name),
+                              {StatusMark::Style::warning, QStringLiteral("∞"),
+                               Results::tr("has no capacity, so it counts as unlimited")});
+    }
     if (peak > 0) {
       diagram.add_table_row_annotation(
           r, format_whole_percent(peak),

@@ -83,10 +83,9 @@ double add_headline_sentence(PaintedPage& page, const report::ServiceHeadline& h
 }
 
 /// Returns the caveats that must accompany the key figures.
-report::SummaryLines caveats_of(const DisplayedSimulationResult& snapshot,
-                                const report::ServiceHeadline& headline) {
+report::SummaryLines caveats_of(const DisplayedSimulationResult& snapshot) {
   report::SummaryLines caveats;
-  if (headline.instant_failover_caveat) caveats.push_back(*headline.instant_failover_caveat);
+
   if (const report::RunSummaryText* const summary = snapshot.summary()) {
     std::ranges::copy_if(summary->lines, std::back_inserter(caveats),
                          &report::SummaryLine::is_downtime_caveat);
@@ -103,10 +102,13 @@ double add_caveat(PaintedPage& page, double y, const Topology& topology,
   double buttons_width = 0.0;
   for (const PaintedPage::Button& button : buttons)
     buttons_width += PaintedPage::button_width(button.text, button.role) + kSpacing;
+  const bool is_assumption = line.label == report::Localiser(ui_language())("Assumed");
   const bool is_beside = buttons_width < 0.5 * page.width();
-  const QRectF text = page.add_text(
-      as_sentence_start(line.text, topology), {FontSize::large, tone_color(line.tone)},
-      {kIndent, text_y}, page.width() - kIndent - (is_beside ? buttons_width + kSpacing : 0.0));
+  const QRectF text =
+      page.add_text(is_assumption ? to_qstring(line.label + ": " + line.text)
+                                  : as_sentence_start(line.text, topology),
+                    {FontSize::large, tone_color(line.tone)}, {kIndent, text_y},
+                    page.width() - kIndent - (is_beside ? buttons_width + kSpacing : 0.0));
   if (buttons.empty()) return text.bottom() + 2;
   const QPointF start =
       is_beside ? QPointF(text.right() + 2 * kSpacing, y) : QPointF(kIndent, text.bottom() + 4);
@@ -138,7 +140,7 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
                              &remedies) +
              kSpacing;
   std::optional<report::Remedy> cause_remedy = headline.main_cause_remedy;
-  for (const report::SummaryLine& line : caveats_of(snapshot, headline)) {
+  for (const report::SummaryLine& line : caveats_of(snapshot)) {
     y = add_caveat(page, y, topology, line, remedies.buttons_for(line.remedies));
     if (cause_remedy && contains(line.remedies, *cause_remedy)) cause_remedy.reset();
   }
@@ -183,7 +185,7 @@ void lay_out_result_slide(PaintedPage& page, const DisplayedSimulationResult& sn
   double y = add_stat_panels(page, add_headline_sentence(page, headline), snapshot.key_figures(),
                              nullptr) +
              kSpacing;
-  for (const report::SummaryLine& line : caveats_of(snapshot, headline))
+  for (const report::SummaryLine& line : caveats_of(snapshot))
     y = add_caveat(page, y, topology, line, {});
   y += 4;
   const double label_width = 0.45 * page.width();

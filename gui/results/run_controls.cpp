@@ -105,6 +105,7 @@ void RunControls::set_settings_visible(bool visible) { settings_row_->setVisible
 
 Campaign RunControls::make_campaign(const Topology& topology) const {
   Campaign campaign = default_campaign(topology);
+  campaign.checks_assumptions = true;
   campaign.sampling =
       run_count_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
   if (run_count_box_->value() != 0)

@@ -150,7 +150,7 @@ QLayout* StartPage::make_example_cards() {
   auto* row = new FlowLayout(2 * kSpacing);
   examples_ = {{"one-server", [] { return tr("One server"); }},
                {"active-standby", [] { return tr("Two servers with failover"); }},
-               {"web-shop", [] { return tr("Fully redundant web shop"); }}};
+               {"online-shop", [] { return tr("Fully redundant web shop"); }}};
   for (ExampleTopologyCard& example : examples_) {
     example.card =
         new CardButton(kExampleCardSize, CardButton::Fill::surface,

@@ -1191,8 +1191,12 @@
         <translation>배치 설정</translation>
     </message>
     <message>
-        <source>Set the times</source>
-        <translation>시간 설정</translation>
+        <source>Enter typical values</source>
+        <translation>일반적인 값 입력</translation>
+    </message>
+    <message>
+        <source>has no capacity, so it counts as unlimited</source>
+        <translation>용량이 없어 무제한으로 간주됩니다</translation>
     </message>
     <message>
         <source>Enter a write rate…</source>
@@ -1470,6 +1474,10 @@
 </context>
 <context>
     <name>nines::gui::ShortPropertyForm</name>
+    <message>
+        <source>Capacity of each</source>
+        <translation>구성원별 용량</translation>
+    </message>
     <message>
         <source>Writes wait for a lost replica until it is dropped from the in-sync set.</source>
         <translation>응답 없는 복제본이 동기화 집합에서 제외될 때까지 쓰기가 대기합니다.</translation>

@@ -43,6 +43,16 @@ Parameter Parameter::by_default(std::string text, std::string source) && {
   return std::move(*this);
 }
 
+Parameter Parameter::only_as_help_says() && {
+  has_conditional_default = true;
+  return std::move(*this);
+}
+
+Parameter Parameter::or_keyword(std::string word) && {
+  ideal_keyword = std::move(word);
+  return std::move(*this);
+}
+
 Parameter Parameter::above_zero() && {
   min_exclusive = true;
   return std::move(*this);

@@ -85,7 +85,11 @@ struct Parameter {
   bool is_required = false;
   std::string default_text;       ///< the default in YAML syntax; empty: no default
   std::string default_rationale;  ///< the source or rationale of the default
-  std::string replaced_by;        ///< if not empty, this key is an older form of that sibling key
+  /// True if an omitted key does not always mean `default_text`. `help` then says what it means.
+  bool has_conditional_default = false;
+  /// A word such as "unlimited" that states what omitting the key means; empty: there is none.
+  std::string ideal_keyword;
+  std::string replaced_by;  ///< if not empty, this key is an older form of that sibling key
   /// If not empty, the key is rejected for this reason, and `help` says what to write instead.
   std::string unimplemented_feature;
 
@@ -94,6 +98,8 @@ struct Parameter {
 
   // Modifiers, to be chained after one of the factory functions below.
   Parameter by_default(std::string text, std::string source) &&;
+  Parameter only_as_help_says() &&;           ///< sets `has_conditional_default`
+  Parameter or_keyword(std::string word) &&;  ///< sets `ideal_keyword`
   Parameter above_zero() &&;
   Parameter required() &&;
   Parameter operator_or_load_event() &&;

@@ -44,6 +44,8 @@ struct Settings {
   /// Keys with an invalid value, which has already been reported. Each holds its default, if it has
   /// one, so that the rest of the document can still be checked.
   std::map<std::string, Setting> invalid_values;
+  /// Keys written as their `Parameter::ideal_keyword`. They count as absent.
+  std::map<std::string, Setting> ideal_values;
   SourceSpan span;
 
   bool has(const std::string& key) const { return values.count(key) != 0; }

@@ -534,7 +534,9 @@ std::vector<Parameter> active_active_keys() {
       count("retries", 1000, "3", "HAProxy Configuration Manual, `retries`",
             "Number of retries after a failed connection. If you set `retries` without "
             "`redispatch`, every retry goes to the same member. The request then succeeds only if "
-            "that member recovers before the last retry.");
+            "that member recovers before the last retry. Default: none without `redispatch`; with "
+            "it 3, as in HAProxy, or one for each member with `passive` detection, as in NGINX.")
+          .only_as_help_says();
   retries.min = 0;
   std::vector<Parameter> keys = common_group_keys();
   for (const Parameter& key :

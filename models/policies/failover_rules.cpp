@@ -74,7 +74,7 @@ void compile_promotion_rules(const CompiledGroup& group, const PolicyInputs& inp
                        : is_promoted_manually(spec, name) ? Promotion::manual
                                                           : Promotion::automatic;
     member.operator_accepts_data_loss =
-        member.promotion == Promotion::manual && !spec.stale_promotion.is_explicit();
+        member.promotion == Promotion::manual && !spec.counts_lag_as_stale();
     if (!inputs.reaches_failover_dependencies.empty()) {
       member.reaches_dependencies = inputs.reaches_failover_dependencies[i];
       watches.add_signal(member.reaches_dependencies);

@@ -76,7 +76,8 @@ std::vector<Parameter> resync_keys() {
   return {quantity("resync", Dimension::throughput,
                    "Rate at which a replica is fully resynchronised from another one. Requires "
                    "`data`. Default: resynchronisation is instant.")
-              .above_zero(),
+              .above_zero()
+              .or_keyword("unlimited"),
           quantity("data", Dimension::size, "Amount of data stored on one replica.").above_zero()};
 }
 
@@ -100,7 +101,7 @@ std::vector<Parameter> shard_keys() {
   return {count("shards", 4096, "", "",
                 "Number of equal shards that the keys are divided into. Each shard acts as a "
                 "separate group, whose size is set by `replicas`. Each request goes to the shard "
-                "that holds its key. Default: 1."),
+                "that holds its key. Default: the group is not sharded."),
           count("replicas", 1e6, "", "",
                 "Number of members that store each shard (replication factor). Each shard is "
                 "stored on consecutive entries of `members`; after the last entry comes the first "
@@ -128,7 +129,8 @@ std::vector<Parameter> backup_keys() {
             "Component, group or domain that takes and keeps the backups. No backups are taken "
             "while it is down, so the latest backup gets older. A failure that destroys its data "
             "destroys the backups. Default: nothing can destroy them.")
-          .single_name()};
+          .single_name()
+          .or_keyword("indestructible")};
   return {map_of("backup", keys,
                  "Backup settings. If all replicas lose their data, the group is restored from the "
                  "latest backup. Writes made since that backup are lost."),

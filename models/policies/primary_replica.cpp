@@ -227,7 +227,8 @@ double rank_replicas_by_lag(const CompiledGroup& group, const GroupSpec& spec,
 /// Applies `stale_promotion`, which decides whether a replica that misses writes may be promoted.
 void apply_stale_promotion_setting(ReplicationConfig& config, const GroupSpec& spec,
                                    std::optional<double> lag_limit_s, ModelBuilder& model) {
-  const StalePromotion choice = *spec.stale_promotion->rule;
+  const StalePromotion choice =
+      spec.counts_lag_as_stale() ? *spec.stale_promotion->rule : StalePromotion::never;
   config.stale_promotion = choice;
   if (lag_limit_s)
     config.max_lag_for_promotion = model.add_distribution(deterministic(*lag_limit_s));
@@ -236,9 +237,9 @@ void apply_stale_promotion_setting(ReplicationConfig& config, const GroupSpec& s
   }
   // Patroni 3 with synchronous_mode and SQL Server availability groups fail over automatically only
   // to synchronous replicas. If there is none, the default is to promote a streaming replica.
-  const bool is_strict = spec.stale_promotion.is_explicit() ||
-                         std::ranges::count(config.members, SyncMode::synchronous,
-                                            &ReplicationConfig::Member::mode) > 0;
+  const bool is_strict =
+      spec.counts_lag_as_stale() || std::ranges::count(config.members, SyncMode::synchronous,
+                                                       &ReplicationConfig::Member::mode) > 0;
   if (!is_strict || !config.promotes_standby ||
       (choice != StalePromotion::never && choice != StalePromotion::after))
     return;
@@ -490,6 +491,38 @@ Parameter shard_voters_key() {
 
 }  // namespace
 
+static Parameter stale_promotion_key() {
+  const auto option = [](const char* name, const char* help) {
+    return map_of(name, std::make_shared<MapSchema>(MapSchema{name, help, {}}), help);
+  };
+  return choice_of(
+             "stale_promotion", "stale promotion",
+             {option("connected",
+                     "A replica that was connected to the primary is promoted despite its normal "
+                     "lag. In a group with a synchronous replica, only an operator promotes a "
+                     "lagging one. Otherwise like `never`."),
+              option("never", "The group waits for the most up-to-date replica to return."),
+              option(
+                  "at_once",
+                  "A replica is promoted immediately, even if it is missing acknowledged writes."),
+              random_time_key(
+                  "after",
+                  "How long the group waits for a more up-to-date replica to return. After that, a "
+                  "replica is promoted even if it is missing acknowledged writes."),
+              quantity(
+                  "within", Dimension::duration,
+                  "Maximum time by which a replica may be behind and still be promoted (Patroni: "
+                  "`maximum_lag_on_failover`; Redis Cluster: `cluster-replica-validity-factor`). "
+                  "Normal replication lag counts too: a replica whose lag always exceeds this "
+                  "limit is never promoted.")},
+             "Whether a stale replica may be promoted while the most up-to-date member is down. A "
+             "replica is stale if it may be missing acknowledged writes. Except with `connected`, "
+             "even normal asynchronous lag makes a replica stale.")
+      .by_default("connected",
+                  "Patroni 3 promotes a replica that lags by up to 1 MiB "
+                  "(`maximum_lag_on_failover`)");
+}
+
 Policy primary_replica_policy() {
   Policy policy;
   policy.schema = {"primary_replica",
@@ -499,32 +532,7 @@ Policy primary_replica_policy() {
   std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(sessions_key());
   keys.push_back(replication_key().required());
-  auto schema_key = [](const char* name, const char* help, std::vector<Parameter> parameters) {
-    return map_of(name, std::make_shared<MapSchema>(MapSchema{name, help, std::move(parameters)}),
-                  help);
-  };
-  keys.push_back(
-      choice_of(
-          "stale_promotion", "stale promotion",
-          {schema_key("never", "The group waits for the most up-to-date replica to return.", {}),
-           schema_key(
-               "at_once",
-               "A replica is promoted immediately, even if it is missing acknowledged writes.", {}),
-           random_time_key(
-               "after",
-               "How long the group waits for a more up-to-date replica to return. After that, a "
-               "replica is promoted even if it is missing acknowledged writes."),
-           quantity("within", Dimension::duration,
-                    "Maximum time by which a replica may be behind and still be promoted (Patroni: "
-                    "`maximum_lag_on_failover`; Redis Cluster: `cluster-replica-validity-factor`). "
-                    "Normal replication lag counts too: a replica whose lag always exceeds this "
-                    "limit is never promoted.")},
-          "Whether a stale replica may be promoted while the most up-to-date member is down. A "
-          "replica is stale if it may be missing acknowledged writes. If you set this key, or the "
-          "group has a synchronous replica, even normal asynchronous lag makes a replica stale.")
-          .by_default("never",
-                      "keeps all writes that could still be recovered; by comparison, Patroni 3 "
-                      "accepts a loss of 1 MiB (`maximum_lag_on_failover`)"));
+  keys.push_back(stale_promotion_key());
   keys.push_back(
       keyword("promotion", keywords_of(PromotionMode{}),
               "Whether the member that takes over is promoted to primary. With `none`, that member "

@@ -428,11 +428,11 @@ bool is_always_behind(const GroupFacts& group, const MemberFacts& member) {
 void exclude_unpromotable_replicas(const GroupFacts& group, GroupCutSetModel& structure) {
   const GroupSpec& s = *group.spec;
   structure.member_counts_for_writes.clear();
-  if (*s.stale_promotion->rule != StalePromotion::never ||
-      !(has_synchronous_member(group) || s.stale_promotion.is_explicit()))
+  if (s.counts_lag_as_stale() ? *s.stale_promotion->rule != StalePromotion::never
+                              : !has_synchronous_member(group))
     return;
   for (const MemberFacts& member : group.members) {
-    const bool is_forced = is_promoted_manually(s, member.name) && !s.stale_promotion.is_explicit();
+    const bool is_forced = is_promoted_manually(s, member.name) && !s.counts_lag_as_stale();
     const bool is_excluded = is_always_behind(group, member) && !is_forced;
     structure.member_counts_for_writes.push_back(is_excluded ? 0 : 1);
   }

@@ -308,7 +308,8 @@ Policy queue_policy() {
   keys.push_back(quantity("size", Dimension::writes,
                           "Maximum number of writes in the queue. A full queue rejects writes "
                           "until 1 % of its size is free again. Default: no limit.")
-                     .above_zero());
+                     .above_zero()
+                     .or_keyword("unlimited"));
   policy.keys_capped_by_member_count = {&GroupSpec::min_healthy};
   policy.buffers_writes = policy.stores_data = true;
   policy.needs_separate_read_group = [](const GroupSpec&, std::size_t) { return true; };

@@ -319,7 +319,8 @@ void prepare_quorum_durability(CompiledGroup& group, const GroupSpec& spec, Mode
 // ---- Missed writes ----
 
 bool has_catch_up_delay(const GroupSpec& spec) {
-  return spec.replication && spec.replication->catch_up && !catches_up_from_log(spec);
+  return spec.replication && spec.replication->catch_up && !elects_leader(spec) &&
+         !has_dynamic_quorum(spec);
 }
 
 /// Sets up tracking of the writes that a member missed while it was down or partitioned.

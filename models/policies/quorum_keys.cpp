@@ -67,8 +67,11 @@ Parameter election_key() {
                   "none",
                   "Leaderless: any member accepts a request and coordinates it with the others.",
                   {})},
-             "How a leader is elected.")
-      .by_default("raft", "etcd, Consul, Kafka's KRaft and RabbitMQ's quorum queues use Raft");
+             "How a leader is elected. Default: `raft`, as in etcd, Consul and Kafka's KRaft; "
+             "`none` "
+             "with `dynamic_quorum: galera`.")
+      .by_default("raft", "etcd, Consul, Kafka's KRaft and RabbitMQ's quorum queues use Raft")
+      .only_as_help_says();
 }
 
 Parameter replica_placement_key() {

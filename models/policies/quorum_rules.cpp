@@ -22,7 +22,7 @@ bool elects_leader(const GroupSpec& spec) {
 bool catches_up_from_log(const GroupSpec& spec) {
   if (!spec.replication || !(elects_leader(spec) || has_dynamic_quorum(spec))) return false;
   const ReplicationSpec& replication = *spec.replication;
-  return replication.catch_up || replication.log_retention_s;
+  return (replication.catch_up && replication.catch_up->mean() != 0) || replication.log_retention_s;
 }
 
 int majority_votes(const GroupSpec& spec, std::size_t members) {

@@ -231,7 +231,7 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs& inputs, const G
   RaidArray::Config config;
   config.layout = raid_layout(spec, group.members.size());
   config.serial_rebuilds = *spec.rebuilds == RebuildOrder::one_at_a_time;
-  if (spec.read_errors) {
+  if (spec.read_errors.value_or(0.0) > 0) {
     config.read_error_probability = read_error_probability(
         *spec.read_errors, config.layout.data_disks() * *spec.disk_size_bytes);
   }
@@ -351,7 +351,8 @@ void check_raid(const GroupValidator& validator) {
   check_raid_restore(validator);
   check_disk_count(validator);
   const bool was_rejected = s.read_errors.is_invalid() || s.disk_size_bytes.is_invalid();
-  if (!was_rejected && s.read_errors.has_value() != s.disk_size_bytes.has_value()) {
+  if (!was_rejected && s.read_errors.value_or(1.0) > 0 &&
+      s.read_errors.has_value() != s.disk_size_bytes.has_value()) {
     validator.report(first_present(s.read_errors, s.disk_size_bytes),
                      "'read_errors' and 'disk_size' must be set together",
                      "write read_errors: 1e-15 and disk_size: 4TB");
@@ -410,7 +411,7 @@ std::vector<Parameter> raid_keys() {
                 "`1e-15`. If a rebuild hits such an error when no redundancy is left, the data is "
                 "lost. Requires `disk_size`.");
   read_errors.max = 1.0;
-  read_errors.max_exclusive = read_errors.min_exclusive = true;
+  read_errors.max_exclusive = true;
   std::vector<Parameter> keys = common_group_keys();
   for (const Parameter& key :
        {count("level", 60, "", "",

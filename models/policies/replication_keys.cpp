@@ -17,7 +17,8 @@ Parameter log_retention_key() {
                   "`repl-backlog-size`; MongoDB: the oplog window). A member that has missed more "
                   "needs a full resynchronisation, whose duration `data` and `resync` set. "
                   "Default: no limit.")
-      .above_zero();
+      .above_zero()
+      .or_keyword("unlimited");
 }
 
 Parameter replication_key() {
@@ -55,8 +56,11 @@ Parameter replication_key() {
           "How long the primary keeps accepting writes after the number of "
           "connected replicas drops below `min_replicas`. Requires `min_replicas`. With `mode: "
           "in_sync_set`, it is instead the time until a replica that hangs or is cut off from the "
-          "primary is dropped (Kafka: `replica.lag.time.max.ms`), and applies only if you set it.")
-          .by_default("10s", "Redis 7, redis.conf: `min-replicas-max-lag`"));
+          "primary is dropped (Kafka: `replica.lag.time.max.ms`). "
+          "Default: 10 s, like Redis' `min-replicas-max-lag`; with `in_sync_set`, the time that "
+          "`detection` takes.")
+          .by_default("10s", "Redis 7, redis.conf: `min-replicas-max-lag`")
+          .only_as_help_says());
   for (Parameter& p : resync_keys()) keys.push_back(std::move(p));
   append(keys, disk_lag_keys());
   keys.push_back(log_retention_key());

@@ -9,6 +9,7 @@ namespace nines {
 
 void SpecKey::describe(const FoundKey& entry, bool takes_value) {
   key_name = entry.name;
+  is_ideal_ = entry.is_ideal;
   if (entry.is_invalid) state_ = State::invalid;
   if (!takes_value) return;
   const Setting& setting = *entry.setting;
@@ -71,7 +72,8 @@ FoundKey KeyReader::entry(const char* name) {
   if (const auto valid = map_.values.find(name); valid != map_.values.end())
     return {name, &valid->second, false, this};
   const auto invalid = map_.invalid_values.find(name);
-  if (invalid == map_.invalid_values.end()) return {name};
+  if (invalid == map_.invalid_values.end())
+    return {.name = name, .is_ideal = map_.ideal_values.contains(name)};
   return {name, invalid->second.is_default ? &invalid->second : nullptr, true, this};
 }
 

@@ -33,6 +33,7 @@ struct FoundKey {
   const Setting* setting = nullptr;  ///< null: no value. For an invalid value, the default
   bool is_invalid = false;
   KeyReader* reader = nullptr;
+  bool is_ideal = false;  ///< written as a word such as "unlimited"
 };
 
 /// The part of a field that messages need: how the key is written, and where.
@@ -44,6 +45,8 @@ class SpecKey {
   bool has_value() const { return state_ == State::defaulted || state_ == State::written; }
   /// True if the document itself gives the key a valid value.
   bool is_explicit() const { return state_ == State::written; }
+  /// True if the document gives the key a valid value, or a word such as "unlimited".
+  bool is_stated() const { return is_explicit() || is_ideal_; }
   /// True if the value is invalid, which has already been reported.
   bool is_invalid() const { return state_ == State::invalid; }
   bool has_value_or_is_invalid() const { return state_ != State::absent; }
@@ -68,6 +71,7 @@ class SpecKey {
  private:
   enum class State : unsigned char { absent, defaulted, written, invalid };
   State state_ = State::absent;
+  bool is_ideal_ = false;
 };
 using SpecKeys = std::initializer_list<std::reference_wrapper<const SpecKey>>;
 /// Returns `key` if it has a value, and otherwise `other`.

@@ -166,6 +166,10 @@ struct GroupSpec : MapSpec {
     if (backup) all.insert(all.begin(), *backup);
     return all;
   }
+  /// True if normal asynchronous lag makes a replica stale even without synchronous replicas.
+  bool counts_lag_as_stale() const {
+    return stale_promotion && !stale_promotion->rule.is(StalePromotion::connected);
+  }
   /// False if the group has no valid `detection`.
   bool detects_by(DetectionMethod method) const {
     return detection && detection->method.is(method);

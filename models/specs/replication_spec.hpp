@@ -32,9 +32,9 @@ inline std::vector<std::string> keywords_of(EmptyPrimary) { return {"followed", 
 enum class WriteBuffer : unsigned char { process, page_cache };
 inline std::vector<std::string> keywords_of(WriteBuffer) { return {"process", "page_cache"}; }
 
-enum class StalePromotion : unsigned char { never, at_once, after, within };
+enum class StalePromotion : unsigned char { connected, never, at_once, after, within };
 inline std::vector<std::string> keywords_of(StalePromotion) {
-  return {"never", "at_once", "after", "within"};
+  return {"connected", "never", "at_once", "after", "within"};
 }
 
 /// How writes reach a replica. An entry of `streams` overrides the group's `replication`.

@@ -26,6 +26,7 @@ struct CompareOptions {
   std::string confidence = "95%";
   unsigned threads = 0;
   bool print_markdown = false;
+  bool is_strict = false;
   std::string regression_tolerance;  ///< value of `--check`; empty if not given
   report::OutputOptions output;
 };
@@ -58,6 +59,7 @@ void warn_of_missing_services(const LoadedDesigns& inputs) {
 Campaign make_campaign(const CompareOptions& options, const Topology& first) {
   Campaign campaign = default_campaign(first);
   campaign.measure_options = {};  // objectives differ by topology; `nines run` checks them
+  campaign.checks_assumptions = true;
   if (options.runs != 0) campaign.runs = options.runs;
   if (options.runs == 0 && !options.monte_carlo_only)
     campaign.sampling = Sampling::with_rare_events;
@@ -165,14 +167,17 @@ int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesi
   return kBadInput;
 }
 
-int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, double tolerance) {
+int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, double tolerance,
+                     const CompareOptions& options) {
   const std::vector<std::string> regressions =
       report::find_regressions(comparison, inputs.invalid_designs, inputs.origins, tolerance);
   for (const std::string& message : regressions) report::print_stderr("--check: {}\n", message);
   if (regressions.empty()) {
-    for (const std::string& message : report::find_undecided_regressions(comparison, tolerance))
-      report::print_stderr("--check: warning: {}\n", message);
-    return kSuccess;
+    const std::vector<std::string> doubts =
+        report::find_undecided_regressions(comparison, tolerance);
+    for (const std::string& message : doubts)
+      report::print_stderr("--check: {}{}\n", options.is_strict ? "" : "warning: ", message);
+    return options.is_strict && !doubts.empty() ? kCheckFailed : kSuccess;
   }
   for (const report::DesignOrigin& origin : inputs.origins) {
     const std::string causes =
@@ -206,7 +211,7 @@ int execute_compare(const CompareOptions& options) {
   }
   report::write_output("-", format_comparison(options, inputs, comparison, campaign));
   if (!tolerance || interrupted_exit_code() != 0) return interrupted_exit_code();
-  return check_comparison(comparison, inputs, *tolerance);
+  return check_comparison(comparison, inputs, *tolerance, options);
 }
 
 }  // namespace
@@ -220,9 +225,9 @@ void add_compare_command(Command& program) {
       "needed to detect a difference.\n"
       "Examples:\n"
       "  nines compare active-standby active-active\n"
-      "  nines compare web-shop --without web-4\n"
-      "  nines compare main/ branch/ --markdown --check\n"
-      "  terraform show -json tfplan | nines compare - --check\n");
+      "  nines compare online-shop --without web-4\n"
+      "  nines compare main/ branch/ --markdown --check --strict\n"
+      "  terraform show -json tfplan | nines compare - --check --strict\n");
   command
       .add_option(
           "files", options->input.files,
@@ -252,6 +257,8 @@ void add_compare_command(Command& program) {
                    "Exit with 1 if a topology is significantly worse than the first by more than "
                    "this margin, as in --check 25%. Default: 10%. Without --runs, simulates until "
                    "that is decided");
+  add_strict_flag(command, options->is_strict,
+                  "the comparison stays undecided, or passes only through an ideal default");
   add_time_limit_option(command);
   command.set_action([options] { return execute_compare(*options); });
 }

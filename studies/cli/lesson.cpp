@@ -286,6 +286,7 @@ void add_lesson_command(Command& program) {
       "lesson", "Test a lesson, grade homework, or pack a lesson into one file");
   lesson.require_subcommand();
   lesson.set_footer("Example:\n  nines lesson check school-lesson.yaml\n");
+  add_list_lessons_command(lesson);
   Command check = lesson.add_subcommand(
       "check", "Grade homework or, if no files are given, test each step of the lesson");
   check.set_footer(

@@ -11,13 +11,19 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/cli/options.hpp"
+#include "studies/lesson/lesson.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/study/definition/study.hpp"
 #include "topologies/document/library_search.hpp"
-#include "topologies/language/diagnostic.hpp"
+#include "topologies/language/reader.hpp"
 
 namespace nines::cli {
 namespace {
+
+constexpr const char* kHowToUseExamples =
+    "Simulate one with `nines run NAME`, or copy it with `nines init NAME`.\n"
+    "`nines list lessons` and `nines list studies` show what else is bundled.\n";
 
 struct ListOptions {
   std::vector<std::string> search_words;
@@ -39,7 +45,7 @@ std::string library_entries_text(const std::vector<LibraryEntry>& entries) {
   }
   std::string out;
   for (const auto& [topic, lines] : lines_by_topic) out += fmt::format("{}\n{}\n", topic, lines);
-  return out + "Simulate one with `nines run NAME`, or copy it with `nines init NAME`.\n";
+  return out;
 }
 
 std::string library_entries_json(const std::vector<LibraryEntry>& entries) {
@@ -50,7 +56,39 @@ std::string library_entries_json(const std::vector<LibraryEntry>& entries) {
   return list.dump(2) + "\n";
 }
 
+/// Returns the bundled lessons or studies if `words` asks for one of the two; otherwise nothing.
+std::vector<LibraryEntry> lessons_or_studies(const std::vector<std::string>& words) {
+  const std::string word = words.size() == 1 ? words.front() : "";
+  std::vector<LibraryEntry> entries;
+  if (word == "lesson" || word == "lessons") {
+    for (const std::string& path : bundled_lesson_paths("en")) {
+      entries.push_back(
+          {std::to_string(entries.size() + 1), "lessons", read_lesson_metadata(path).title});
+    }
+  }
+  if (word != "study" && word != "studies") return entries;
+  for (const std::string& name : study_library_names()) {
+    Diagnostics ignored;
+    const std::string path = study_library_path(name);
+    const YamlValue root =
+        parse_yaml(SourceText(path, read_text_file(path, kMaxDocumentBytes).text), ignored);
+    const YamlValue* const title = root.find("title");
+    entries.push_back({name, "studies", title != nullptr ? title->text : ""});
+  }
+  return entries;
+}
+
 int execute_list(const ListOptions& options) {
+  // JSON has always listed topologies, whatever the words.
+  if (const auto others = lessons_or_studies(options.search_words);
+      !others.empty() && !options.json) {
+    report::write_output("-",
+                         library_entries_text(others) +
+                             (others.front().topic == "lessons"
+                                  ? "Open one on the start page of nines-gui.\n"
+                                  : "Use one with `nines study run NAME` or `nines plan NAME`.\n"));
+    return kSuccess;
+  }
   std::vector<LibraryEntry> matches;
   for (const std::string& name : library_topology_names()) {
     LibraryEntry entry = read_library_entry(name);
@@ -61,8 +99,8 @@ int execute_list(const ListOptions& options) {
                          join(options.search_words, " "));
     return kSuccess;
   }
-  report::write_output(
-      "-", options.json ? library_entries_json(matches) : library_entries_text(matches));
+  report::write_output("-", options.json ? library_entries_json(matches)
+                                         : library_entries_text(matches) + kHowToUseExamples);
   return kSuccess;
 }
 
@@ -91,12 +129,21 @@ int execute_init(const InitOptions& options) {
 
 void add_list_command(Command& program) {
   auto options = std::make_shared<ListOptions>();
-  Command command = program.add_subcommand("list", "List or search the example topologies");
-  command.set_footer("Examples:\n  nines list\n  nines list replication postgresql\n");
+  Command command =
+      program.add_subcommand("list", "List or search the example topologies, lessons and studies");
+  command.set_footer(
+      "Examples:\n  nines list\n  nines list replication postgresql\n  nines list lessons\n  nines "
+      "list studies\n");
   command.add_option("words", options->search_words,
                      "Show only examples whose name, topic or description has all these words");
   command.add_flag("--json", options->json, "Print the list as JSON");
   command.set_action([options] { return execute_list(*options); });
+}
+
+void add_list_lessons_command(Command& lesson) {
+  lesson.add_subcommand("list", "List the bundled lessons").set_action([] {
+    return execute_list({{"lessons"}});
+  });
 }
 
 void add_init_command(Command& program) {

@@ -64,12 +64,12 @@ int run_program(int argc, char** argv) {
       "  nines init                          write an example topology to checkout.yaml\n"
       "  nines list                          list the example topologies\n"
       "  nines run checkout.yaml             estimate availability and check the SLO\n"
-      "  nines run web-shop --json           simulate an example and print JSON\n"
+      "  nines run online-shop --json        simulate an example and print JSON\n"
       "  nines review manifests.yaml         rank the changes that save failed requests\n"
-      "  nines spof web-shop                 find single points of failure and cut sets\n"
-      "  nines sources web-shop              find the inputs that matter most\n"
-      "  nines solve web-shop --memoryless   solve exactly, as a Markov chain\n"
-      "  nines trace web-shop --run 3        print the events of one run\n"
+      "  nines spof online-shop              find single points of failure and cut sets\n"
+      "  nines sources online-shop           find the inputs that matter most\n"
+      "  nines solve checkout --memoryless   solve exactly, as a Markov chain\n"
+      "  nines trace online-shop --run 3     print the events of one run\n"
       "  nines run --help                    show all options of a command\n");
   add_commands(program, argc > 1 ? argv[1] : "");
   try {

@@ -131,6 +131,11 @@ void add_color_option(Command& command, report::OutputOptions& output) {
       .one_of({"auto", "always", "never"});
 }
 
+void add_strict_flag(Command& command, bool& is_strict, const std::string& condition) {
+  command.add_flag("--strict", is_strict, "With --check, also exit with 1 if " + condition)
+      .requires_option("--check");
+}
+
 void add_no_rare_events_flag(Command& command, bool& monte_carlo_only) {
   command.add_flag("--no-rare-events", monte_carlo_only,
                    "Turn off rare-event sampling and use plain Monte Carlo only");

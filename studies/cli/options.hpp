@@ -50,6 +50,7 @@ void add_color_option(Command& command, report::OutputOptions& output);
 
 /// Each of these functions registers one subcommand of `nines`.
 void add_list_command(Command& program);
+void add_list_lessons_command(Command& lesson);
 void add_init_command(Command& program);
 void add_run_command(Command& program);
 void add_validate_command(Command& program);
@@ -67,6 +68,8 @@ void add_review_command(Command& program);
 void add_sources_command(Command& program);
 
 /// Adds `--no-rare-events`, which turns off rare-event sampling.
+/// Adds `--strict`, after `--check`. `condition` says what else then fails the check.
+void add_strict_flag(Command& command, bool& is_strict, const std::string& condition);
 void add_no_rare_events_flag(Command& command, bool& monte_carlo_only);
 
 }  // namespace nines::cli

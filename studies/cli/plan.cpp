@@ -110,6 +110,12 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   const double elapsed_s = status.elapsed_s();
   const PlanResult result = scheduler.result();
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, result);
+  if (interrupted_exit_code() == 0) {
+    disable_forced_exit();
+    status.show("trying typical values", {});
+    check_choice_with_typical_values(purchase, *loaded, {options.threads, &interrupt_flag()});
+    status.clear();
+  }
   if (options.analyse_sensitivity || !options.report_path.empty())
     add_follow_up_analyses(options, *loaded, purchase);
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());

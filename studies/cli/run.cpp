@@ -16,9 +16,11 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/estimate/symmetric_shares.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/uncertainty/uncertainty.hpp"
@@ -42,6 +44,7 @@ struct RunOptions {
   bool monte_carlo_only = false;
   std::string chaos_experiment_name;
   std::string required_pass_fraction;  ///< value of `--check`; empty if not given
+  bool is_strict = false;
   bool show_details = false;
   std::string language = "en";
   bool compare_with_exact = false;
@@ -93,6 +96,7 @@ report::SummaryOptions summary_options(const RunOptions& options, const LoadedIn
       options.language == "ko" ? report::Language::korean : report::Language::english,
       options.input.files.front(), join(changes, " "),
       has_share ? parse_required_pass_fraction(options) : std::nullopt};
+  summary.source = &input.loaded.source;
   if (input.imported) {
     summary.import_summary = input.imported->summary;
     summary.import_arguments = input_arguments_text(options.input);
@@ -174,6 +178,8 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   campaign.distribution_form = distribution_form_for(options.force_exponential);
   campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
+  campaign.checks_assumptions = !options.output.csv && !options.output.dataframe_csv;
+  if (parse_required_pass_fraction(options)) campaign.checks_assumptions = true;
   campaign.interrupted = &interrupt_flag();
   if (!options.run_ending_event.empty()) {
     if (options.run_ending_event != "first-outage") {
@@ -338,11 +344,19 @@ std::string format_result(const RunOptions& options, report::RunReportData repor
              : report::report_csv(report, output.dataframe_csv);
 }
 
-int objectives_exit_code(const Estimates& estimates, double required_pass_fraction) {
-  const auto is_missed = [&](const auto& o) {
-    return is_failing_status(objective_status(o, required_pass_fraction));
-  };
-  return std::ranges::any_of(estimates.objectives, is_missed) ? kCheckFailed : kSuccess;
+int check_objectives(const Estimates& estimates, double required_share, const RunOptions& options) {
+  const report::Localiser english(report::Language::english);
+  bool has_failed = false;
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    has_failed = has_failed || is_failing_status(objective_status(o, required_share));
+    if (is_shown(o, required_share)) continue;
+    has_failed = has_failed || options.is_strict;
+    report::print_stderr("--check: {}{}{} is not shown: {}\n",
+                         options.is_strict ? "" : "warning: ", report::objective_label(english, o),
+                         o.subject.empty() ? "" : " of " + o.subject,
+                         report::not_shown_reason(english, estimates, o, required_share));
+  }
+  return has_failed ? kCheckFailed : kSuccess;
 }
 
 int execute_run(const RunOptions& options) {
@@ -400,7 +414,7 @@ int execute_run(const RunOptions& options) {
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run finished within --time-limit");
   if (!parse_required_pass_fraction(options)) return kSuccess;
-  return objectives_exit_code(estimates, report.required_pass_fraction);
+  return check_objectives(estimates, report.required_pass_fraction, options);
 }
 
 void add_run_output_options(Command& command, RunOptions& options) {
@@ -428,7 +442,7 @@ void add_run_command(Command& program) {
   Command command = program.add_subcommand(
       "run", "Estimate availability and check SLOs by Monte Carlo simulation");
   command.set_footer(
-      "Examples:\n  nines run web-shop --runs 20000 --horizon 1y\n"
+      "Examples:\n  nines run online-shop --runs 20000 --horizon 1y\n"
       "  nines run shop.yaml --precision 5% --json\n"
       "  helm template shop | nines run - --nodes 6\n");
   add_input_options(command, options->input);
@@ -471,6 +485,7 @@ void add_run_command(Command& program) {
   command.add_flag("--check", options->required_pass_fraction,
                    "Exit with 1 unless each SLO, RTO and RPO is met in this share of the runs or "
                    "SLO windows, as in --check 95%. Default share: 50%");
+  add_strict_flag(command, options->is_strict, "a verdict is not shown");
   command
       .add_option("--simd", options->simd_width,
                   "SIMD instruction set to use; it does not affect results. Default: auto")

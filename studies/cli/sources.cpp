@@ -224,7 +224,7 @@ void add_sources_command(Command& program) {
   auto options = std::make_shared<SourcesCommandOptions>();
   Command command = program.add_subcommand(
       "sources", "List the input values and their sources, ranked by sensitivity analysis");
-  command.set_footer("Examples:\n  nines sources web-shop-in-use\n  nines sources --parts\n");
+  command.set_footer("Examples:\n  nines sources online-shop\n  nines sources --parts\n");
   add_optional_input_options(command, options->input);
   command.add_flag("--list", options->skip_sensitivity_analysis,
                    "List the inputs without running the sensitivity analysis");

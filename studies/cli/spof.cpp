@@ -23,6 +23,7 @@ struct SpofOptions {
   bool list_path_sets = false;
   std::string evaluation_time;
   bool fail_on_spof = false;
+  bool is_strict = false;
   bool print_dot = false;
   std::string svg_path;
   report::OutputOptions output;
@@ -43,6 +44,31 @@ std::map<std::string, SingleFailureEffects> simulate_single_failures_by_service(
   return by_name;
 }
 
+/// Finds the single points of failure and the outages that only ideal defaults prevent.
+void add_effects_of_typical_values(report::SpofResult& result, StatusLine& status) {
+  result.assumptions = find_assumptions(result.topology);
+  std::vector<Assumption> relevant = result.assumptions;
+  // A component without failure modes is already failed on trial.
+  std::erase_if(relevant,
+                [](const auto& a) { return a.idealisation->harm == HiddenHarm::failures; });
+  if (!any_has_typical_values(relevant) || interrupt_flag()) return;
+  const LazilyCompiledTopology typical(with_typical_values(result.topology, relevant),
+                                       ComputeHash::no);
+  result.added_by_typical_values = simulate_single_failures_by_service(typical, status);
+  for (auto& [service, added] : result.added_by_typical_values) {
+    const SingleFailureEffects& known = result.single_failure_results.at(service);
+    std::erase_if(added.spofs, [&](const SimulatedSpof& spof) {
+      return std::ranges::count(known.spofs, spof.name, &SimulatedSpof::name) > 0;
+    });
+    std::erase_if(added.self_recovering_outages, [&](const SelfRecoveringOutage& pause) {
+      return std::ranges::any_of(known.self_recovering_outages, [&](const auto& other) {
+        return other.component_name == pause.component_name &&
+               pause.duration_s < 1.1 * other.duration_s;
+      });
+    });
+  }
+}
+
 int execute_spof(const SpofOptions& options) {
   const LoadedInput input = load_input_printing_errors(options.input);
   const LazilyCompiledTopologyPtr& topology = input.loaded.topology;
@@ -58,6 +84,7 @@ int execute_spof(const SpofOptions& options) {
   analysis_options.wiring = std::make_shared<const TopologyStructureIndex>(*topology);
   report::SpofResult result{*topology, options.max_cut_order, options.evaluation_time,
                             simulate_single_failures_by_service(*topology, status)};
+  add_effects_of_typical_values(result, status);
   std::vector<std::string> names;
   for (std::size_t s = 0; s < topology->services.size(); ++s) {
     names.push_back(topology->services[s].name);
@@ -84,6 +111,14 @@ int execute_spof(const SpofOptions& options) {
       spof_components.push_back(s.basic_events[spof.basic_event_index].component);
     }
     has_spof = has_spof || !spof_components.empty() || s.has_spof_outside_analysis;
+    const auto added = result.added_by_typical_values.find(s.service);
+    if (!options.fail_on_spof || added == result.added_by_typical_values.end() ||
+        added->second.spofs.empty())
+      continue;
+    has_spof = has_spof || options.is_strict;
+    report::print_stderr("--check: {}with typical values, {} is a single point of failure of {}\n",
+                         options.is_strict ? "" : "warning: ", added->second.spofs.front().name,
+                         s.service);
   }
   if (!options.svg_path.empty()) {
     report::check_output_path(options.svg_path, input_paths(input));
@@ -124,6 +159,8 @@ void add_spof_command(Command& program) {
   command.add_flag(
       "--check", options->fail_on_spof,
       "Exit with 1 if there is a single point of failure, or a possible one that was not analysed");
+  add_strict_flag(command, options->is_strict,
+                  "only an ideal default prevents a single point of failure");
   add_output_options(command, options->output, "the component importance measures");
   command
       .add_flag("--dot", options->print_dot,

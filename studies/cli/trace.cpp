@@ -133,7 +133,7 @@ void add_trace_command(Command& program) {
   auto options = std::make_shared<TraceOptions>();
   Command command =
       program.add_subcommand("trace", "Print the event timeline of one simulated run");
-  command.set_footer("Example:\n  nines trace web-shop --run 7 --horizon 1y\n");
+  command.set_footer("Example:\n  nines trace online-shop --run 7 --horizon 1y\n");
   add_input_options(command, options->input);
   command.add_option("--run", options->run_index,
                      "Run to trace, numbered from 0 as in `nines run`. Default: 0");

@@ -60,6 +60,8 @@ struct Campaign {
   DistributionForm distribution_form = DistributionForm::as_written;
   /// `simulate` records convergence for the first N services.
   std::size_t charted_service_count = 0;
+  /// Whether `simulate` and `compare_designs` also call `check_assumptions`.
+  bool checks_assumptions = false;
   const std::atomic<bool>* interrupted = nullptr;
 };
 

@@ -8,6 +8,7 @@
 
 #include "models/compiled/cause.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
+#include "studies/estimate/assumption_effects.hpp"
 #include "studies/estimate/campaign.hpp"
 #include "studies/estimate/rate_basis.hpp"
 #include "studies/estimate/single_failures.hpp"
@@ -283,6 +284,11 @@ struct ObjectiveEstimate : Objective {
   bool failed_requests_exceed_error_budget = false;
   std::optional<ErrorBudget> error_budget = {};  ///< for availability and request objectives
 
+  // `check_assumptions` sets these two.
+  std::shared_ptr<const ObjectiveEstimate> with_typical_values = {};
+  /// No run misses the objective, and an assumption without a typical value may be the reason.
+  bool has_unsimulated_violations = false;
+
   /// Returns the probability that decides the verdict.
   const Estimate& effective_met_probability() const {
     return met_probability_with_requests ? *met_probability_with_requests : met_probability;
@@ -320,6 +326,7 @@ struct Estimates {
   /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
   /// time in the topology, capped at the horizon.
   double assumed_unobserved_outage_length_s = 0.0;
+  std::optional<AssumptionEffects> assumption_effects = {};  ///< nullopt: not checked
   bool has_missed_impacts = false;  ///< every `MissedByPlainRuns` has been measured
 };
 

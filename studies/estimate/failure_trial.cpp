@@ -197,6 +197,17 @@ void FailureInjectionTrial::classify_outcome(const CompiledService& service,
     outcome.ridden_through_s = 0.0;
 }
 
+const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_until_repaired(
+    const std::vector<FailureModeId>& modes) {
+  run_with_failure_.fork_from(healthy_run_, 0);
+  must_reset_run_with_failure_ = true;
+  draws_.set_random_delays(false);
+  outcomes_.assign(services_.size(), {});
+  for (const FailureModeId mode : modes) run_with_failure_.inject_failure(mode);
+  run_until_settled(run_with_failure_, [&](double next_s) { add_downtime(next_s); });
+  return outcomes_;
+}
+
 const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_permanently(
     const std::vector<FailureModeId>& modes, std::uint64_t attempt) {
   if (must_reset_run_with_failure_ || attempt > 0)

@@ -1,4 +1,4 @@
-// Failure trial: injects one failure into an otherwise healthy system, and never repairs it.
+// Failure trial: injects one failure into an otherwise healthy system.
 #pragma once
 
 #include <string>
@@ -60,6 +60,9 @@ class FailureInjectionTrial {
   /// Attempt 0 uses the mean of each delay; other attempts draw the delays at random.
   const std::vector<FailureTrialOutcome>& fail_permanently(const std::vector<FailureModeId>& modes,
                                                            std::uint64_t attempt = 0);
+  /// Like attempt 0 of `fail_permanently`, but each repair ends after its mean time.
+  const std::vector<FailureTrialOutcome>& fail_until_repaired(
+      const std::vector<FailureModeId>& modes);
   /// True if any mechanism, such as detection or failover, responded to the last injected failure.
   bool has_reacted_to_failure() const { return has_reacted_to_failure_; }
 

@@ -164,6 +164,27 @@ ObjectiveStatus objective_status(const ObjectiveEstimate& objective, double requ
                                                     : ObjectiveStatus::missed_on_average;
 }
 
+bool hides_violations_of(const Assumption& assumption, const Objective& objective) {
+  return assumption.hides_violations && objective.kind != ObjectiveKind::experiments &&
+         objective.is_rpo() == (assumption.idealisation->harm == HiddenHarm::lost_writes);
+}
+
+bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share) {
+  const ObjectiveStatus status = objective_status(objective, required_share);
+  return objective.with_typical_values && !is_failing_status(status) &&
+         objective_status(*objective.with_typical_values, required_share) > status;
+}
+
+bool is_shown(const ObjectiveEstimate& objective, double required_share) {
+  return !is_missed_with_typical_values(objective, required_share) &&
+         !objective.has_unsimulated_violations;
+}
+
+const char* strict_verdict_name(const ObjectiveEstimate& objective, double required_share) {
+  if (is_failing_status(objective_status(objective, required_share))) return "missed";
+  return is_shown(objective, required_share) ? "met" : "not_shown";
+}
+
 std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const Campaign& campaign,
                                                    const RunsSummary& summary,
                                                    const std::vector<ServiceEstimates>& services) {

@@ -36,4 +36,15 @@ ObjectiveStatus objective_status(const ObjectiveEstimate& objective,
                                  double required_share_of_runs = kDefaultRequiredShareOfRuns);
 inline bool is_failing_status(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
 
+/// True if `assumption` may hide every violation of `objective`.
+bool hides_violations_of(const Assumption& assumption, const Objective& objective);
+bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share);
+/// False if the objective passes, but typical values would miss it, or the way to miss it is not
+/// simulated.
+bool is_shown(const ObjectiveEstimate& objective,
+              double required_share = kDefaultRequiredShareOfRuns);
+/// Returns "met", "missed" or "not_shown": the verdict of `--check --strict`.
+const char* strict_verdict_name(const ObjectiveEstimate& objective,
+                                double required_share = kDefaultRequiredShareOfRuns);
+
 }  // namespace nines

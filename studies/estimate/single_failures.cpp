@@ -96,20 +96,20 @@ class WorstSingleFailureCollector {
           : mode.empty() ? "no other component takes over"
                          : Message("no other component takes over (failure mode '{}')", mode);
       spofs_.try_emplace(element.name, SimulatedSpof{element.component, element.name, reason});
-    } else if (outcome.downtime_s > 0 &&
-               outcome.downtime_s > self_recovering_outages_[element.name].duration_s) {
-      self_recovering_outages_[element.name] = {
-          element.name, outcome.downtime_s,
-          ended_by_for_recovery_step(outcome.awaited_recovery_step),
-          outcome.awaited_recovery_step == DowntimePhase::newest_replica};
+    } else if (outcome.downtime_s > 0) {
+      const auto ended_by = ended_by_for_recovery_step(outcome.awaited_recovery_step);
+      SelfRecoveringOutage& longest = self_recovering_outages_[{element.name, ended_by}];
+      if (outcome.downtime_s <= longest.duration_s) return;
+      longest = {element.name, outcome.downtime_s, ended_by,
+                 outcome.awaited_recovery_step == DowntimePhase::newest_replica};
     }
   }
 
   SingleFailureEffects sorted_results() const {
     SingleFailureEffects all;
     for (const auto& [name, spof] : spofs_) all.spofs.push_back(spof);
-    for (const auto& [name, outage] : self_recovering_outages_) {
-      if (!spofs_.contains(name)) all.self_recovering_outages.push_back(outage);
+    for (const auto& [key, outage] : self_recovering_outages_) {
+      if (!spofs_.contains(outage.component_name)) all.self_recovering_outages.push_back(outage);
     }
     // Round, so that floating-point error does not decide the order of equally long outages.
     sort_stably(
@@ -120,8 +120,28 @@ class WorstSingleFailureCollector {
 
  private:
   std::map<std::string, SimulatedSpof> spofs_;
-  std::map<std::string, SelfRecoveringOutage> self_recovering_outages_;
+  std::map<std::pair<std::string, SelfRecoveringOutage::EndedBy>, SelfRecoveringOutage>
+      self_recovering_outages_;
 };
+
+/// Shortens the outages that the failed component ends itself, by restarting before a failover.
+void apply_quick_repair(FailureInjectionTrial& trial, const Model& model,
+                        const std::vector<FailureModeId>& modes,
+                        std::vector<FailureTrialOutcome>& outcomes) {
+  const double repair_s =
+      model.distribution(model.failure_modes[index(modes[0])].repair_time).mean();
+  const auto outlasts_repair = [&](const FailureTrialOutcome& outcome) {
+    return !outcome.stays_down && outcome.downtime_s > repair_s;
+  };
+  if (std::ranges::none_of(outcomes, outlasts_repair)) return;
+  const std::vector<FailureTrialOutcome>& repaired = trial.fail_until_repaired(modes);
+  for (std::size_t s = 0; s < outcomes.size(); ++s) {
+    if (!outlasts_repair(outcomes[s]) || repaired[s].downtime_s >= 0.999 * outcomes[s].downtime_s)
+      continue;
+    outcomes[s].downtime_s = repaired[s].downtime_s;
+    outcomes[s].awaited_recovery_step = DowntimePhase::restart;
+  }
+}
 
 }  // namespace
 
@@ -151,7 +171,9 @@ std::vector<SingleFailureEffects> simulate_single_failures(const LazilyCompiledT
         const std::string& name = system.model->failure_modes[index(modes.front())].name;
         const std::string mode = failures.size() > 1 ? name.substr(name.rfind('/') + 1) : "";
         for (std::uint64_t attempt = 0; attempt <= kRandomDelayAttempts; ++attempt) {
-          const std::vector<FailureTrialOutcome>& outcomes = trial.fail_permanently(modes, attempt);
+          std::vector<FailureTrialOutcome> outcomes = trial.fail_permanently(modes, attempt);
+          if (attempt == 0 && !lacks_failure_data(topology.components[element.component]))
+            apply_quick_repair(trial, *system.model, modes, outcomes);
           for (std::size_t s = 0; s < collectors.size(); ++s) {
             if (attempt == 0 || outcomes[s].stays_down)
               collectors[s].add(element, mode, outcomes[s]);

@@ -25,8 +25,9 @@ struct SelfRecoveringOutage {
 const char* name_of(SelfRecoveringOutage::EndedBy ended_by);
 
 struct SingleFailureEffects {
-  std::vector<SimulatedSpof> spofs;                           ///< sorted by name
-  std::vector<SelfRecoveringOutage> self_recovering_outages;  ///< longest first
+  std::vector<SimulatedSpof> spofs;  ///< sorted by name
+  std::vector<SelfRecoveringOutage>
+      self_recovering_outages;  ///< longest first; one for each component and way of ending
 };
 
 /// Returns one entry for each service of the topology. Failures are injected with the initial

@@ -102,7 +102,7 @@ class ChoiceSensitivityAnalyser {
   double cpu_time_spent_s_ = 0.0;
 };
 
-/// Returns a sensitivity trial's run limit per design, which nearly tied designs will reach.
+}  // namespace
 std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase) {
   const auto plan_runs = static_cast<double>(purchase.plan_run_count);
   const double affordable_runs =
@@ -110,8 +110,6 @@ std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase) {
   return std::min(purchase.plan_settings.max_runs_per_design,
                   static_cast<std::uint64_t>(std::max({1280.0, plan_runs, affordable_runs})));
 }
-
-}  // namespace
 
 void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                 const PurchaseAnalysisOptions& options) {

@@ -276,6 +276,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
   run_on_threads(scheduler, designs, options.threads,
                  options.interrupted != nullptr ? *options.interrupted : never_interrupted);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
+  check_choice_with_typical_values(purchase, loaded, options);
   run_follow_up_analyses(purchase, loaded, options);
   return purchase;
 }

@@ -138,6 +138,13 @@ struct LongOutageRisk {
   std::optional<Estimate> probability_per_lifetime;
 };
 
+/// What typical values in place of ideal defaults do to the choice of a plan.
+struct TypicalChoice {
+  Estimates estimates;        ///< of the chosen design, with `assumption_effects`
+  bool is_different = false;  ///< that design then misses an objective, or costs more than another
+  std::optional<std::size_t> chosen_index = {};  ///< if `is_different`; nullopt: none is feasible
+};
+
 struct PurchaseAnalysis {
   std::string topology_title;
   std::string study_title;
@@ -171,6 +178,7 @@ struct PurchaseAnalysis {
   std::vector<FactorSetting> best_design_for_first_year;
   std::optional<LongOutageRisk> long_outage_risk;  ///< computed for the best design only
   std::vector<InputAssumption> assumptions;
+  std::optional<TypicalChoice> typical_choice;  ///< nullopt unless a design was chosen
 
   std::uint64_t plan_run_count = 0;
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
@@ -210,6 +218,11 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
 /// Builds the analysis of a single design that was simulated without a plan.
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
                                              Estimates estimates, const RunsSummary& summary);
+/// Repeats the design selection with typical values, if they harm the chosen design.
+void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                                      const PurchaseAnalysisOptions& options);
+/// Returns the run limit per design of a repeated selection, which nearly tied designs will reach.
+std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase);
 /// Runs the paired comparison, yearly forecast, first-year choice and sensitivity analysis.
 void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                             const PurchaseAnalysisOptions& options);

@@ -13,6 +13,7 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/exact/exact.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/factor.hpp"
 #include "topologies/compiling/symmetry.hpp"
@@ -78,6 +79,8 @@ struct PyResults {
   std::vector<NamedEstimate> estimates;
   std::vector<std::string> service_names;
   std::vector<ServiceRunTotals> per_run_outcomes;
+  std::map<std::string, std::string> verdicts;
+  std::string assumed;
 
   py::dict estimates_for(const std::string& subject) const {
     py::dict result;
@@ -167,6 +170,7 @@ class PyTopology {
     campaign.confidence = confidence;
     campaign.threads = threads;
     campaign.steady_state = steady_state;
+    campaign.checks_assumptions = true;
     campaign.measure_options.record_each_run = outcomes;
     if (outcomes && !runs) {
       throw std::invalid_argument("outcomes=True needs a number of runs, such as runs=10000");
@@ -180,6 +184,12 @@ class PyTopology {
       for (const CompiledService& service : topology().system().services) {
         results.service_names.push_back(service.name);
       }
+      for (const ObjectiveEstimate& o : result.estimates.objectives) {
+        results.verdicts[key_of(o.kind) + (o.subject.empty() ? "" : ":" + o.subject)] =
+            strict_verdict_name(o);
+      }
+      results.assumed =
+          report::assumed_text(report::Localiser(report::Language::english), result.estimates);
       results.per_run_outcomes = std::move(result.outcome.summary.outcomes);
       return results;
     });
@@ -276,6 +286,10 @@ PYBIND11_MODULE(nines, m) {
 
   py::class_<PyResults>(m, "Results", "The results of a simulation.")
       .def_readonly("runs", &PyResults::runs)
+      .def_readonly("verdicts", &PyResults::verdicts,
+                    "The verdict on each objective: 'met', 'missed' or 'not_shown'.")
+      .def_readonly("assumed", &PyResults::assumed,
+                    "The omitted keys that change a figure or a verdict, in words; else empty.")
       .def("__getitem__", &PyResults::estimates_for, py::arg("subject"),
            "Returns the estimates for a service or group, as a dict keyed by measure.")
       .def("table", &PyResults::estimates_as_columns,

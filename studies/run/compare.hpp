@@ -89,6 +89,10 @@ struct ComparedDesign {
   std::vector<DesignDifference> differences;  ///< from the baseline; empty for the baseline itself
 };
 
+/// True if the difference `d` of `design` exceeds `margin` once both designs have typical values.
+bool is_worse_with_typical_values(const ComparedDesign& baseline, const ComparedDesign& design,
+                                  const DesignDifference& d, double margin);
+
 struct Comparison {
   std::vector<ComparedDesign> designs;
 };

@@ -5,6 +5,7 @@
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
+#include "studies/run/assumption_check.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -199,6 +200,27 @@ RegressionVerdict judge_regression(const DesignDifference& d, double margin) {
                                       : RegressionVerdict::undecided;
 }
 
+bool is_worse_with_typical_values(const ComparedDesign& baseline, const ComparedDesign& design,
+                                  const DesignDifference& d, double margin) {
+  // Returns the growth in the unit of `d`.
+  const auto growth_in = [&](const ComparedDesign& compared) {
+    const Estimates& estimates = compared.estimates;
+    if (!estimates.assumption_effects) return 0.0;
+    const std::vector<TypicalServiceFigures>& all = estimates.assumption_effects->services;
+    const auto s = std::ranges::find(all, d.service, &TypicalServiceFigures::service);
+    if (s == all.end()) return 0.0;
+    if (d.measure == ComparedMeasure::unavailability) return s->downtime_s.growth() / kYear_s;
+    if (d.measure == ComparedMeasure::lost_writes_per_year) return s->lost_writes.growth();
+    if (d.measure != ComparedMeasure::failed_requests_per_year) return 0.0;
+    return s->failed_request_time_s.growth() * s->requests_per_s;
+  };
+  // Equal assumptions have nearly equal effects, which the few paired runs cannot tell apart.
+  constexpr double kNoise = 1.1;
+  const double baseline_growth = std::max(0.0, growth_in(baseline));
+  const double excess = growth_in(design) - kNoise * baseline_growth;
+  return excess > 0 && d.difference.value + excess > margin * (d.baseline.value + baseline_growth);
+}
+
 std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
                                            double budget_s, Campaign& campaign) {
   Campaign pilot = campaign;
@@ -224,7 +246,15 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
   CHECK(!campaign.precision, "designs that are compared have equally many runs");
   CHECK(runs_per_replication == kRunsPerBlock || !samples_rare_events(campaign.sampling),
         "rare-event sampling is paired with whole blocks");
-  return ComparisonRunner(designs, campaign, progress, runs_per_replication).run(margin);
+  Comparison comparison =
+      ComparisonRunner(designs, campaign, progress, runs_per_replication).run(margin);
+  for (std::size_t d = 0; campaign.checks_assumptions && d < designs.size(); ++d) {
+    ComparedDesign& compared = comparison.designs[d];
+    if (designs[d].topology == nullptr) continue;
+    check_assumptions(*designs[d].topology, *designs[d].system, campaign,
+                      compared.outcome.summary.runs, compared.estimates);
+  }
+  return comparison;
 }
 
 }  // namespace nines

@@ -10,6 +10,7 @@
 #include "engine/base/interrupted.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
+#include "studies/run/assumption_check.hpp"
 #include "studies/run/background_task.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -100,9 +101,20 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
       return simulate_single_failures(topology, &cancelled);
     });
   }
+  const bool checks_assumptions =
+      campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
+  Campaign as_written = campaign;
+  Campaign typical = campaign;
+  if (checks_assumptions && campaign.time_limit_s &&
+      any_has_typical_values(find_assumptions(topology))) {
+    as_written.time_limit_s = 0.9 * *campaign.time_limit_s;
+    typical.time_limit_s = 0.05 * *campaign.time_limit_s;  // for each of the pair
+  }
   CampaignResult result =
-      builder.build_result(run_campaign(system, campaign, after_block, &topology));
+      builder.build_result(run_campaign(system, as_written, after_block, &topology));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
+  if (checks_assumptions)
+    check_assumptions(topology, system, typical, result.outcome.summary.runs, result.estimates);
   try {
     if (single_failures && !result.estimates.services.empty())
       set_single_failure_effects(single_failures->take_result(), result.estimates);

@@ -37,7 +37,11 @@ LazilyCompiledTopologyPtr DesignCache::load_design(std::size_t design) const {
         fmt::format("it has no service '{}', unlike the other designs", missing);
     throw InvalidDesignError(verbatim(reason), fmt::format("{}: {}", name, reason));
   }
-  return filter_topology_events(loaded.topology, study().event_selection);
+  const LazilyCompiledTopologyPtr topology =
+      filter_topology_events(loaded.topology, study().event_selection);
+  if (!study().uses_typical_values) return topology;
+  return std::make_shared<const LazilyCompiledTopology>(
+      with_typical_values(*topology, find_assumptions(*topology)));
 }
 
 void DesignCache::configure_for_design_selection() {

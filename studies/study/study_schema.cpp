@@ -18,9 +18,12 @@ Parameter fraction_parameter(std::string key, std::string default_value, std::st
 }
 
 std::shared_ptr<const MapSchema> make_factor_schema() {
-  Parameter steps = count("steps", 10'000, "", "", "Number of values, including both endpoints.");
+  Parameter steps =
+      count("steps", 10'000, "", "",
+            "Number of values, including both endpoints. Required unless the sweep is a "
+            "`latin_hypercube`.");
   steps.min = 2;
-  steps.is_required = true;
+
   auto range = std::make_shared<MapSchema>(
       MapSchema{"range",
                 "Evenly spaced values between two endpoints.",

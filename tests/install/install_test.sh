@@ -35,7 +35,7 @@ runs() {
     says '^Downtime  ' hidden nines run web-shop --runs 128
     rm -f study.db
     says '5 designs of web-shop' hidden nines study run how-many-web-servers --store study.db
-    says 'nines run web-shop' hidden man nines
+    says 'nines run online-shop' hidden man nines
     # Graphviz and MPI are loaded on demand.
     ! ldd "$prefix/bin/nines" | grep -E 'libgvc|libmpi' || fail "nines links to Graphviz or MPI"
     hidden nines spof web-shop --svg spof.svg >/dev/null

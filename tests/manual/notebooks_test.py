@@ -39,7 +39,7 @@ def blocks_of_the_page():
             said = run([PYTHON, "-"] if language == "python" else ["Rscript", "-"], folder, text)
             picture = pathlib.Path(folder) / "checks.png"
             assert "import nines" in text or picture.stat().st_size > 5000, "no picture"
-            assert "import nines" not in text or len(said.splitlines()) == 6, said
+            assert "import nines" not in text or len(said.splitlines()) == 7, said
 
 
 def module_agrees(name, runs):

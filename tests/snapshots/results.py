@@ -80,6 +80,8 @@ def first_values(found: Figures) -> dict[str, str]:
     values = {}
     for path, value in found.items():
         words = path.removesuffix(" value").split()
+        if words[0] == "with_typical_values":
+            continue
         if words[-1] in SHOWN and "classes" not in words and re.fullmatch(r"[0-9.e+-]+", value) and float(value) != 0:
             values["/".join(words[1:])] = f"{float(value):.3g}"
         elif len(words) > 2 and words[-2] == "single_points" and value != "0":

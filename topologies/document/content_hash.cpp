@@ -80,7 +80,9 @@ class CanonicalSettingsFormatter {
     out += old_key(key, KeyLevel::nested);
     out += setting.is_default && ignored_keys_ == nullptr ? "?" : "=";
     if (!setting.crew.name.empty()) out += "by(" + setting.crew.name + " ";
-    if (const auto* const text = std::get_if<std::string>(&setting.value)) {
+    if (key == "stale_promotion" && setting.is_default && ignored_keys_ == nullptr) {
+      out += "{never={};}";  // the name that this default had when the first stores were written
+    } else if (const auto* const text = std::get_if<std::string>(&setting.value)) {
       out += old_keyword(key, *text);
     } else {
       std::visit([&](const auto& value) { append_value(out, value); }, setting.value);

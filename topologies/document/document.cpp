@@ -137,11 +137,15 @@ MapSchema make_service_schema() {
        table("profile", load_profile_schema(),
              "Load profile: how the workload varies by time of day and day of the week."),
        surge_and_growth_keys()[0], surge_and_growth_keys()[1],
-       quantity("serves_at_least", Dimension::fraction,
-                "Minimum share of requests that must succeed for the service to count as up. Reads "
-                "and writes must each reach this share. If you omit this key, a sharded service is "
-                "up only while all of its shards are up.")
-           .by_default("0 %", "a slow or overloaded service is degraded, not down"),
+       quantity(
+           "serves_at_least", Dimension::fraction,
+           "Minimum share of requests that must succeed for the service to count as up. Reads "
+           "and writes must each reach this share. If you omit this key, an overloaded service "
+           "counts as up, but its failed requests count against the availability SLO, and in a "
+           "plan as "
+           "downtime; a sharded service is up only while all of its shards are up.")
+           .by_default("0 %", "a slow or overloaded service is degraded, not down")
+           .only_as_help_says(),
        dependency_key(
            "depends_on",
            "Dependencies outside the request path: components, groups or domains that must also "

@@ -42,6 +42,7 @@ class InputValueCollector {
 
  private:
   void visit_value(const YamlValue& value, const Parameter& p, const std::string& citation) {
+    if (!p.ideal_keyword.empty() && value.text == p.ideal_keyword) return;
     if (is_numeric_or_distribution(p) && value.kind == YamlValue::Kind::scalar) {
       inputs_.push_back(
           {value.span, &p, key_path_, value.text, citation == "none" ? "" : citation});

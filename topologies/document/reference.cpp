@@ -87,10 +87,12 @@ void add_key_table_rows(std::vector<KeyReferenceRow>& rows, const MapSchema& sch
     if (!path.empty() && is_described_in_schedules_section(schema, p)) continue;
     const std::string key_path = path.empty() ? p.key : path + "." + p.key;
     const std::string text = fmt::format(
-        "{} | {} | {}", format_expected_value(p),
-        p.is_required            ? "required"
-        : p.default_text.empty() ? ""
-                                 : fmt::format("`{}`: {}", p.default_text, p.default_rationale),
+        "{}{} | {} | {}", format_expected_value(p),
+        p.ideal_keyword.empty() ? "" : ", or `" + p.ideal_keyword + "`",
+        p.is_required               ? "required"
+        : p.has_conditional_default ? "see the meaning"
+        : p.default_text.empty()    ? ""
+                                    : fmt::format("`{}`: {}", p.default_text, p.default_rationale),
         p.help + (is_schedule(p) ? " See [Schedules](#schedules) for its keys." : "") +
             format_aliases(schema, p));
     const auto duplicate = std::ranges::find_if(rows, [&](const KeyReferenceRow& row) {

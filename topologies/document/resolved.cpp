@@ -14,6 +14,7 @@ std::map<std::string, const Setting*> ResolvedEntry::effective_settings() const 
   for (const auto& [key, setting] : settings->values) {
     if (!is_inheritance_key(key)) result.emplace(key, &setting);
   }
+  for (const auto& [key, setting] : settings->ideal_values) result.emplace(key, &setting);
   return result;
 }
 
@@ -63,6 +64,7 @@ OrderedSettings in_document_order(const std::map<std::string, const Setting*>& k
 OrderedSettings in_document_order(const Settings& settings) {
   std::map<std::string, const Setting*> keys;
   for (const auto& [key, setting] : settings.values) keys.emplace(key, &setting);
+  for (const auto& [key, setting] : settings.ideal_values) keys.emplace(key, &setting);
   return in_document_order(keys);
 }
 

@@ -128,8 +128,10 @@ Json value_schema(const Parameter& p) {
 
 Json to_json_schema(const Parameter& p) {
   Json schema = value_schema(p);
+  if (!p.ideal_keyword.empty()) schema = {{"anyOf", {schema, {{"const", p.ideal_keyword}}}}};
+  if (p.key == "growth") schema = regex_schema("^ *[-+0-9.e]+ *%(/y|/month)?( *\\(.*\\))? *$");
   if (!p.help.empty()) schema["description"] = p.help;
-  if (!p.default_text.empty()) {
+  if (!p.default_text.empty() && !p.has_conditional_default) {
     schema["description"] =
         fmt::format("{} Default: {} ({}).", p.help, p.default_text, p.default_rationale);
   }

@@ -80,6 +80,7 @@ YamlValue to_yaml(const Setting& setting) {
   }
   const auto* entries = std::get_if<std::vector<TableEntry>>(&value);
   if (entries == nullptr) return make_scalar(setting.source_text, setting.value_span);
+
   YamlValue table{.span = setting.value_span};
   for (const auto& [name, settings] : *entries)
     add_entry(table, name, to_yaml(in_document_order(settings), settings.span));
@@ -90,6 +91,8 @@ YamlValue to_yaml(const OrderedSettings& keys, SourceSpan span) {
   YamlValue map{.kind = YamlValue::Kind::map, .span = span};
   for (const auto& [key, setting] : keys) {
     YamlValue value = setting->is_default ? YamlValue{} : to_yaml(*setting);
+    // `failures: {}` states that a component never fails.
+    if (value.kind == YamlValue::Kind::null && key == "failures") value.kind = YamlValue::Kind::map;
     if (value.kind == YamlValue::Kind::null) continue;
     map.entries.push_back({make_scalar(key, setting->key_span), std::move(value)});
   }

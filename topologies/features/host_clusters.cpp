@@ -288,8 +288,8 @@ class HostClusterFinder {
       }
       previous_hosts = &candidates;
       cluster.has_rules = cluster.has_rules || s.has_placement_rules();
-      cluster.needs_queue = cluster.needs_queue || cluster.has_rules || has_links_ || s.priority ||
-                            guest.migrates_live;
+      cluster.needs_queue = cluster.needs_queue || cluster.has_rules || has_links_ ||
+                            guest.priority != 0 || guest.migrates_live;
       cluster.problem.guests.push_back(std::move(guest));
     }
   }

@@ -203,7 +203,9 @@ bool add_drainable_domain_members(const Topology& topology, PlannedWork& work, N
   }
   for (const SpecKey& key : SpecKeys{work.spec.rolling, work.spec.bad, work.spec.resizes_to,
                                      work.spec.clients_follow_s}) {
-    if (!key.is_explicit()) continue;
+    const bool is_default = key.key_name == work.spec.clients_follow_s.key_name &&
+                            work.spec.clients_follow_s.value_or(0.0) == 0;
+    if (!key.is_explicit() || is_default) continue;
     diagnostics.add_error(
         key.key_span,
         Message("'{}' applies only to the members of a single group; expected a group name in 'of'",

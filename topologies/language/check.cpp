@@ -205,6 +205,9 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
                            write_hint("{}: {}", key, node.text));
     return false;
   }
+  if (const std::size_t slash = node.text.find("%/");
+      slash != std::string::npos && p.key != "growth")
+    return report_invalid_value(node, p, write_hint(node.text.substr(0, slash + 1)));
   if (!store_number(node, p, parsed, out)) return false;
   if (const auto range = uncertainty_range_by_offset_.find(node.span.begin);
       range != uncertainty_range_by_offset_.end()) {
@@ -551,6 +554,11 @@ void SchemaChecker::check_and_store_map_entry(const YamlValue& key, const YamlVa
   Setting setting;
   setting.value_span = child.span;
   setting.key_span = key.span;
+  if (!p.ideal_keyword.empty() && child.text == p.ideal_keyword) {
+    setting.value = setting.source_text = child.text;
+    settings.ideal_values.emplace(p.key, std::move(setting));
+    return;
+  }
   bool ok = true;
   if (child.kind == YamlValue::Kind::null) {
     setting.value = std::vector<TableEntry>{};

@@ -182,6 +182,12 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
     if (!corrected.value) return corrected;
     return failure(digit_separator_hint(input, *plain));
   }
+  if (dimension == Dimension::fraction && (unit == "%/month" || unit == "%/y")) {
+    ParseResult<double> growth = parse_quantity(fmt::format("{} %", number), dimension);
+    if (growth.value && unit == "%/y")  // as the monthly growth that compounds to it
+      growth.value = std::pow(1.0 + std::max(*growth.value, -1.0), 1.0 / 12) - 1.0;
+    return growth;
+  }
   const std::span<const UnitDefinition> units = units_of(dimension);
   const auto row = std::ranges::find(units, unit, &UnitDefinition::symbol);
   if (length == 0 || (row == units.end() && !unit.empty())) {

@@ -31,7 +31,7 @@ groups:
     backups:
       nightly: {every: 1d, restore: 4h, by: nas}
       off-site: {every: 1d, restore: 12h, by: cloud}
-      tape: {every: 7d, restore: 1d}   # in a safe elsewhere
+      tape: {every: 7d, restore: 1d, by: indestructible}   # in a safe elsewhere
 
 services:
   erp: {from: staff, through: db, workload: {reads: 45/s, writes: 5/s}}

@@ -17,7 +17,7 @@ components:
       hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
 
 groups:
-  web: {policy: active_active, members: web-*, min_healthy: 6}
+  web: {policy: active_active, members: web-*, min_healthy: 6, detection: perfect}
 
 services:
   shop: {from: users, through: web, workload: {reads: 500/s}}

@@ -32,6 +32,7 @@ groups:
     detection:
       delay: {down: uniform(7s 9s),
               source: "derived: Apache Kafka 3.6: broker.session.timeout.ms 9000, heartbeats every 2000"}
+    failover: 0s  # the controller chooses a new leader within milliseconds
     stale_promotion: at_once
 
 services:

@@ -18,7 +18,8 @@ source: round  # values without their own source are round-number estimates
 types:
   postgres-server:
     failures:
-      postgres: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}
+      postgres: {mttf: 120d, time_to_repair: uniform(2s 41s),
+                 source: {mttf: round, time_to_repair: "derived: Pigsty, RTO of Patroni's default timers: 2 to 41 s after a process crash"}}
       hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
 
 components:

@@ -54,8 +54,8 @@ links:
   db-b:     {type: cable, between: [switch-2, db-*]}
 
 groups:
-  web: {policy: active_active, members: web-*, min_healthy: 2}
-  db:  {policy: active_standby, members: db-*}
+  web: {policy: active_active, members: web-*, min_healthy: 2, detection: perfect}
+  db:  {policy: active_standby, members: db-*, detection: perfect, failover: 0s}
 
 services:
   shop: {from: users, through: [web, db]}

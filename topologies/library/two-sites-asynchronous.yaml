@@ -30,7 +30,8 @@ links:
   wan: {between: [r-1, r-2], latency: 60ms}
 
 groups:
-  db: {policy: primary_replica, members: db-*, detection: perfect, replication: {lag: 300ms}}
+  db: {policy: primary_replica, members: db-*, detection: perfect, failover: 0s,
+       replication: {lag: 300ms}}
 
 services:
   shop: {from: users, through: db, workload: {reads: 380/s, writes: 20/s}}

@@ -70,6 +70,26 @@ void warn_isolated_members(const Topology& topology, const System& system,
   }
 }
 
+void warn_about_unlimited_peers(const Topology& topology, Diagnostics& diagnostics) {
+  if (std::ranges::none_of(topology.services, &TopologyService::has_workload)) return;
+  for (const TopologyGroup& group : topology.groups) {
+    const TopologyComponent* limited = nullptr;
+    const TopologyComponent* unlimited = nullptr;
+    for (const std::size_t c : group.component_members()) {
+      const TopologyComponent& member = topology.components[c];
+      if (!member.has_network_role(NetworkRole::end_point)) continue;
+      if (member.spec->capacity_per_s && limited == nullptr) limited = &member;
+      if (!member.spec->capacity_per_s.is_stated() && unlimited == nullptr) unlimited = &member;
+    }
+    if (limited == nullptr || unlimited == nullptr) continue;
+    diagnostics.add_warning(
+        unlimited->span,
+        Message("'{}' has no 'capacity', unlike '{}' in the same group, so it is unlimited",
+                unlimited->name, limited->name),
+        write_hint("capacity: {}", limited->spec->capacity_per_s.text));
+  }
+}
+
 /// Warns about values such as "1.000h", which is one hour here but 1000 hours in some locales.
 void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& diagnostics) {
   for (const YamlValue& item : node.items) warn_about_ambiguous_decimal_points(item, diagnostics);
@@ -115,6 +135,7 @@ std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlVal
   warn_about_endless_batteries(topology, diagnostics);
   warn_about_blocked_live_migration(topology, diagnostics);
   warn_about_alerts(topology, diagnostics);
+  warn_about_unlimited_peers(topology, diagnostics);
   for (const TopologyGroup& group : topology.groups) {
     warn_about_failover_votes(group, diagnostics);
     warn_about_missing_replica(group, diagnostics);

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "models/policies/quorum.hpp"
 
 namespace nines {
 namespace {
@@ -92,10 +91,6 @@ void add_data_loss_omissions(const Topology& topology, FailureModelOmissions& om
   for (const TopologyGroup& group : topology.groups) {
     if (group.shard && group.shard->index > 0) continue;
     has_backups = has_backups || (!group.backup_keepers.empty() && group.members.size() > 1);
-    const bool has_lag = group.spec.replication && group.spec.replication->stream.lag;
-    if (group.spec.write_quorum && !has_lag &&
-        election_can_lose_writes(group.spec, group.members.size()))
-      omissions.groups_without_replication_lag.push_back(group.declared_name());
   }
   omissions.has_no_replicated_data_loss = has_backups && !has_data_destroying_domain(topology);
 }

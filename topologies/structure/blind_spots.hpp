@@ -28,8 +28,7 @@ struct FailureModelOmissions {
   std::vector<const TopologyGroup*> groups_without_common_cause;
   /// Sharded groups whose replicas are assumed to be in different racks, as `placement` is not set.
   std::vector<std::string> assumed_rack_aware_groups;
-  /// Quorum groups that acknowledge a write before a majority has it. They have no replication lag.
-  std::vector<std::string> groups_without_replication_lag;
+
   /// True if there are backups, but no single event can destroy the data of several replicas.
   bool has_no_replicated_data_loss = false;
   /// True if no group has a common cause of failure, and no domain or network component can fail.

@@ -302,13 +302,17 @@ Parameter heartbeat_option() {
       "heartbeat", "Heartbeats between the members.",
       {duration_key("interval", "1s",
                     "corosync.conf(5): `interval` times `misses` equals the `token` timeout",
-                    "Interval between heartbeats."),
+                    "Interval between heartbeats. Default: 1 s if you set `misses` or `agreement`; "
+                    "otherwise Corosync's timers, as `agreement` describes.")
+           .only_as_help_says(),
        [] {
          Parameter p = count("misses", 1000, "3",
                              "corosync.conf(5): a 3 s token timeout equals three heartbeats",
                              "Number of consecutive missed heartbeats before a member is "
                              "considered down. Fractions are allowed. For example, use `1.5` for a "
-                             "lease that expires after 1.5 heartbeat intervals.");
+                             "lease that expires after 1.5 heartbeat intervals. Default: 3 if you "
+                             "set `interval` or `agreement`.")
+                           .only_as_help_says();
          p.type = ValueType::number;
          return p;
        }(),

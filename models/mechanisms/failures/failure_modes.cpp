@@ -245,7 +245,8 @@ std::vector<Parameter> serving_component_keys() {
   parameters.push_back(quantity("capacity", Dimension::rate,
                                 "Maximum request rate that the component can serve. Default: "
                                 "unlimited, with zero processing time.")
-                           .above_zero());
+                           .above_zero()
+                           .or_keyword("unlimited"));
   parameters.push_back(
       count("maxconn", 1e5, "1", "one request at a time (an M/M/1 queue)",
             "Number of requests that the component processes concurrently. Each request is "
@@ -350,7 +351,7 @@ CompiledComponent compile_failable_component(const std::string& name, const Comp
   if (spec.capacity_per_s) component.capacity_per_s = *spec.capacity_per_s;
   component.concurrency = spec.maxconn.value_or(1);
   component.latency_s = spec.latency_s.value_or(0.0);
-  component.has_restart_delay = spec.restart.has_value();
+  component.has_restart_delay = spec.restart && spec.restart->mean() != 0;
   if (spec.cost) component.running_cost_per_s = spec.cost->run_per_s.value_or(0.0);
   component.asset = component_asset(spec);
 
@@ -361,7 +362,8 @@ CompiledComponent compile_failable_component(const std::string& name, const Comp
     if (!has_age_replacement(mode)) continue;
     modes.push_back(make_replacement_outage_mode(mode.name.name, *mode.replaced, *spec.age_s));
   }
-  component.id = model.add_component(name, std::move(modes), spec.restart.value_or(nullptr));
+  component.id = model.add_component(name, std::move(modes),
+                                     component.has_restart_delay ? *spec.restart : nullptr);
   component.up = model.up_signal(component.id);
 
   for (std::size_t i = 0; i < spec.failures.size(); ++i) {

@@ -125,13 +125,17 @@ Parameter runs_on_key() {
 
 Parameter host_capacity_key() {
   return map_of(
-      "room",
-      {count("components", 1e6, "", "", "Maximum number of components that can run on this host."),
-       parameter("cpu", ValueType::number, "Number of CPUs available to hosted components.")
-           .above_zero(),
-       quantity("memory", Dimension::size, "Memory available to hosted components.").above_zero()},
-      "Resources that this host offers to the components that run on it (`runs_on`). If no host "
-      "has room for a component, the component waits. Default: unlimited.");
+             "room",
+             {count("components", 1e6, "", "",
+                    "Maximum number of components that can run on this host."),
+              parameter("cpu", ValueType::number, "Number of CPUs available to hosted components.")
+                  .above_zero(),
+              quantity("memory", Dimension::size, "Memory available to hosted components.")
+                  .above_zero()},
+             "Resources that this host offers to the components that run on it (`runs_on`). If no "
+             "host "
+             "has room for a component, the component waits. Default: unlimited.")
+      .or_keyword("unlimited");
 }
 
 HostResources capacity_of_host(const ComponentSpec& host) {

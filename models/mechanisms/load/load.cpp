@@ -103,9 +103,10 @@ std::vector<Parameter> surge_and_growth_keys() {
       {schedule_key("the surge",
                     "Time window for the surge. The surge starts at the beginning of the window."),
        load, random_time_key("lasts", "Duration of the surge.").required()}});
-  Parameter growth =
-      quantity("growth", Dimension::fraction,
-               "Month-over-month load growth, as a percentage. Growth stops after 127 months.");
+  Parameter growth = quantity(
+      "growth", Dimension::fraction,
+      "Load growth, as in `15 %/y` or `1 %/month`. A plain percentage is per month. The load "
+      "grows once a month, for up to 127 months.");
   growth.max = 10.0;
   return {table("surges", surge,
                 "Traffic spikes, by name. If surges overlap, their `load` values multiply.")

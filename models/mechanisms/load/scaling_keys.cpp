@@ -43,12 +43,15 @@ Parameter scaling_metric_key() {
 }
 
 Parameter scale_out_members_key() {
-  return count(
-      "up_members", 1e6, "4", "Kubernetes 1.36, `scaleUp.policies`",
-      "Maximum number of members added in one scale-out step. If `up_share` allows more members, "
-      "that limit applies instead. If you set neither key, one step can double the group or grow "
-      "it to 4 members, whichever is larger. A Kubernetes HorizontalPodAutoscaler without "
-      "`behavior` does the same (`calculateScaleUpLimit`).");
+  return count("up_members", 1e6, "4", "Kubernetes 1.36, `scaleUp.policies`",
+               "Maximum number of members added in one scale-out step. If `up_share` allows more "
+               "members, "
+               "that limit applies instead. If you set neither key, one step can double the group "
+               "or grow "
+               "it to 4 members, whichever is larger. A Kubernetes HorizontalPodAutoscaler without "
+               "`behavior` does the same (`calculateScaleUpLimit`). If you set only `up_share`, "
+               "this key is 4.")
+      .only_as_help_says();
 }
 
 std::vector<Parameter> scale_in_limit_keys() {
@@ -105,9 +108,12 @@ Parameter scaling_key() {
                "Percentage by which utilisation may exceed the target before members are added.")
           .by_default("10 %", "Kubernetes 1.36, `--horizontal-pod-autoscaler-tolerance`"),
       scale_out_members_key(),
-      quantity("up_share", Dimension::fraction,
-               "Maximum growth in one scale-out step, as a percentage of the current group size.")
-          .by_default("100 %", "Kubernetes 1.36, `scaleUp.policies`"),
+      quantity(
+          "up_share", Dimension::fraction,
+          "Maximum growth in one scale-out step, as a percentage of the current group size. "
+          "Default: 100 % if you set `up_members`, which also describes a step without either key.")
+          .by_default("100 %", "Kubernetes 1.36, `scaleUp.policies`")
+          .only_as_help_says(),
       quantity("down_after", Dimension::duration,
                "Scale-in stabilisation window: how long the load must stay low enough for a "
                "smaller group before members are removed.")

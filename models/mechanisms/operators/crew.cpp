@@ -129,7 +129,8 @@ std::shared_ptr<const MapSchema> crew_schema() {
                "`random` or `shared`.")
            .by_default("fcfs", "first come, first served, like a ticket queue"),
        count("spares", 1000, "", "",
-             "Number of spare parts in stock. Each repair uses one. Default: unlimited."),
+             "Number of spare parts in stock. Each repair uses one. Default: unlimited.")
+           .or_keyword("unlimited"),
        random_time_key("resupply", "Lead time to restock a spare part after it is ordered."),
        random_time_key("response",
                        "Time from a page until an operator responds. Use `hours(…)` to vary it by "
@@ -182,7 +183,8 @@ void add_on_call_delays(const std::string& prefix, const CrewSpec& crew,
     return time ? model.add_distribution(*time) : kNone<DistributionId>;
   };
   config.time_to_notice_without_alert = optional_time(crew.notices_after);
-  config.response_time = optional_time(crew.response);
+  const bool answers_at_once = crew.response && crew.response->mean() == 0;
+  config.response_time = answers_at_once ? kNone<DistributionId> : optional_time(crew.response);
   config.diagnosis_time = optional_time(crew.diagnosis);
   if (config.response_time != kNone<DistributionId>) {
     config.just_freed_operator_count =

@@ -10,8 +10,8 @@ components:
   db-[1..2]: {kind: node, type: server, domain: rack-2}
   files-1: {kind: storage, type: server, domain: rack-2}
 groups:
-  web: {policy: active_active, members: web-*}
-  db: {policy: active_active, members: db-*}
-  files: {policy: active_active, members: files-*}
+  web: {policy: active_active, members: web-*, detection: perfect}
+  db: {policy: active_active, members: db-*, detection: perfect}
+  files: {policy: active_active, members: files-*, detection: perfect}
 services:
   shop: {from: users, through: [web, db, files]}

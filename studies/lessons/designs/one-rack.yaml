@@ -8,6 +8,6 @@ components:
   users: {kind: client}
   web-[1..2]: {kind: node, type: server, domain: rack-1}
 groups:
-  web: {policy: active_active, members: web-*}
+  web: {policy: active_active, members: web-*, detection: perfect}
 services:
   shop: {from: users, through: [web]}

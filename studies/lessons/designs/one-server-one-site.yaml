@@ -10,6 +10,6 @@ components:
   users: {kind: client}
   server-1: {kind: node, type: server, domain: site-1}
 groups:
-  servers: {policy: active_active, members: server-*}
+  servers: {policy: active_active, members: server-*, detection: perfect}
 services:
   shop: {from: users, through: [servers]}

@@ -4,6 +4,6 @@ components:
   users: {kind: client}
   web-[1..2]: {kind: node, failures: {any: {availability: 99 %}}}
 groups:
-  web: {policy: active_active, members: web-*}
+  web: {policy: active_active, members: web-*, detection: perfect}
 services:
   shop: {from: users, through: [web]}

@@ -5,7 +5,7 @@ components:
   web-1: {kind: node, failures: {any: {availability: 99 %}}}
   db-1: {kind: node, failures: {any: {availability: 99 %}}}
 groups:
-  web: {policy: active_active, members: web-*}
-  db: {policy: active_active, members: db-*}
+  web: {policy: active_active, members: web-*, detection: perfect}
+  db: {policy: active_active, members: db-*, detection: perfect}
 services:
   shop: {from: users, through: [web, db]}

@@ -6,8 +6,8 @@ components:
   web-[1..2]: {kind: node, failures: {any: {availability: 99 %}}}
   db-[1..2]: {kind: node, failures: {any: {availability: 99.5 %}}}
 groups:
-  edge: {policy: active_active, members: lb-*}
-  web: {policy: active_active, members: web-*}
-  db: {policy: active_active, members: db-*}
+  edge: {policy: active_active, members: lb-*, detection: perfect}
+  web: {policy: active_active, members: web-*, detection: perfect}
+  db: {policy: active_active, members: db-*, detection: perfect}
 services:
   shop: {from: users, through: [edge, web, db]}

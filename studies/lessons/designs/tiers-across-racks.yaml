@@ -9,7 +9,7 @@ components:
   web-[1..2]: {kind: node, type: server, domain: {spread: [rack-1, rack-2]}}
   db-[1..2]: {kind: node, type: server, domain: {spread: [rack-1, rack-2]}}
 groups:
-  web: {policy: active_active, members: web-*}
-  db: {policy: active_active, members: db-*}
+  web: {policy: active_active, members: web-*, detection: perfect}
+  db: {policy: active_active, members: db-*, detection: perfect}
 services:
   shop: {from: users, through: [web, db]}

@@ -4,6 +4,6 @@ components:
   users: {kind: client}
   web-[1..3]: {kind: node, failures: {any: {availability: 99 %}}}
 groups:
-  web: {policy: active_active, members: web-*, min_healthy: 2}
+  web: {policy: active_active, members: web-*, min_healthy: 2, detection: perfect}
 services:
   shop: {from: users, through: [web]}

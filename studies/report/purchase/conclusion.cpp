@@ -9,7 +9,9 @@
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/names.hpp"
+#include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/purchase/sections.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report::purchase {
 namespace {
@@ -485,8 +487,40 @@ std::size_t index_of_year_with_most_downtime(const PurchaseReportFormatter& p) {
   return static_cast<std::size_t>(worst - years.begin());
 }
 
+/// Says so if the verdict or the choice rests on an ideal default.
+static void add_assumption_caveats(const PurchaseReportFormatter& p,
+                                   PurchaseConclusion& conclusion) {
+  const std::optional<TypicalChoice>& typical = p.purchase.typical_choice;
+  if (p.best_design() == nullptr) return;
+  const Estimates& estimates = typical ? typical->estimates : p.best_design()->assessment.estimates;
+  const Localiser& i18n = p.i18n;
+  std::string warning;
+  const auto unshown = std::ranges::find_if(
+      estimates.objectives, [](const ObjectiveEstimate& o) { return !is_shown(o); });
+  if (typical && typical->is_different) {
+    warning =
+        i18n("This design wins only if {}. With typical values, {}.",
+             escape_html(claims_text(i18n, assumptions_behind_choice(*typical))),
+             typical->chosen_index
+                 ? i18n("choose {}", p.design_name(p.purchase.designs[*typical->chosen_index]))
+                 : i18n("no design meets the objectives"));
+  } else if (!typical && unshown != estimates.objectives.end()) {
+    if (p.best_design()->compliance != ObjectiveCompliance::misses)
+      conclusion.headline = i18n("Not shown that this design meets the objectives");
+    warning =
+        i18n("{}: {}.", escape_html(objective_label(i18n, *unshown)),
+             escape_html(not_shown_reason(i18n, estimates, *unshown, kDefaultRequiredShareOfRuns)));
+  }
+  if (!warning.empty()) {
+    conclusion.sentences.insert(conclusion.sentences.begin(), html_tag("span", warning, "miss"));
+  } else if (const std::string assumed = assumed_text(i18n, estimates); !assumed.empty()) {
+    conclusion.sentences.push_back(i18n("Assumed: {}.", escape_html(assumed)));
+  }
+}
+
 PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
   PurchaseConclusion conclusion = conclusion_without_caveats(p);
+  add_assumption_caveats(p, conclusion);
   if (p.counts_service_hours()) conclusion.sentences.push_back(service_hours_sentence(p));
   const auto unjudged_count =
       std::ranges::count_if(p.purchase.designs, [](const CandidateDesign& d) {

@@ -2,6 +2,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -97,6 +98,28 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
          "\n" + lines;
 }
 
+std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purchase,
+                                const AnsiStyle& style) {
+  if (!purchase.typical_choice) return {};
+  const Localiser english(Language::english);
+  const TypicalChoice& typical = *purchase.typical_choice;
+  SummaryLines lines;
+  if (typical.is_different) {
+    lines.push_back(
+        {"NOT SHOWN",
+         fmt::format("this design wins only if {}. With typical values, {}",
+                     claims_text(english, assumptions_behind_choice(typical)),
+                     typical.chosen_index
+                         ? fmt::format("choose design {}: {}", *typical.chosen_index + 1,
+                                       study.design_title(*typical.chosen_index))
+                         : "no design meets the objectives"),
+         SummaryTone::bad});
+  }
+  if (const std::string assumed = assumed_text(english, typical.estimates); !assumed.empty())
+    lines.push_back({"Assumed", assumed, SummaryTone::warning});
+  return lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
+}
+
 Json lifetime_costs_json(const LifetimeCosts& c) {
   return {{"buy", c.capital},
           {"buy_now", c.upfront},
@@ -111,16 +134,31 @@ Json lifetime_costs_json(const LifetimeCosts& c) {
 
 }  // namespace
 
+std::vector<const Assumption*> assumptions_behind_choice(const TypicalChoice& typical) {
+  AssumptionList behind = notable_assumptions(typical.estimates);
+  if (!behind.empty()) return behind;
+  for (const CheckedAssumption& assumption : typical.estimates.assumption_effects->assumptions) {
+    if (assumption.hides_outages || assumption.hides_losses) behind.push_back(&assumption);
+  }
+  return behind;
+}
+
 std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
                           const AnsiStyle& style) {
   if (!purchase.chosen_index) return {};
-  return lifetime_costs_text(purchase, purchase.designs[*purchase.chosen_index], style) +
+  return typical_choice_text(study, purchase, style) +
+         lifetime_costs_text(purchase, purchase.designs[*purchase.chosen_index], style) +
          (purchase.is_conclusive ? break_even_text(study, purchase, style) : "") +
          sensitivity_text(study, purchase, style);
 }
 
 void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   if (!purchase.chosen_or_closest_design_index) return;
+  if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
+    add_assumptions_json(plan, typical->estimates);
+    const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;
+    plan["chosen_with_typical_values"] = chosen ? Json(*chosen + 1) : Json(nullptr);
+  }
   plan["lifetime_s"] = purchase.asset_lifetime_s;
   plan["currency"] = purchase.currency;
   for (const CandidateDesign& design : purchase.designs) {

@@ -1,9 +1,11 @@
 // The lines on objectives in the detailed output of `nines run`: SLO, error budget, RTO and RPO.
 #include <algorithm>
+#include <sstream>
 
 #include <fmt/format.h>
 
 #include "studies/report/run/text_sections.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -89,13 +91,31 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
                                    const AnsiStyle& style) {
   const char* const period = o.window_s ? "window" : "run";
   const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
-  std::string out =
-      labelled_line(objective_kind_label(o), objective_requirement_text(o) + ": " +
-                                                 objective_status_text(o, status, period, style));
+  const bool is_doubtful = !is_shown(o, report.required_pass_fraction);
+  std::string out = labelled_line(
+      objective_kind_label(o), objective_requirement_text(o) + ": " +
+                                   (is_doubtful ? style.warning("NOT SHOWN")
+                                                : objective_status_text(o, status, period, style)));
+  if (is_doubtful) {
+    out += labelled_line("", not_shown_reason(Localiser(Language::english), report.estimates, o,
+                                              report.required_pass_fraction));
+  }
   if (status == ObjectiveStatus::missed_by_requests)
     out += labelled_line("", "failed requests count unless the service sets serves_at_least");
   out += labelled_line("", objective_frequency_text(o, status, period, style));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
+  return out;
+}
+
+std::string assumption_details_text(const Estimates& estimates, const AnsiStyle& style) {
+  constexpr std::size_t kWidth = 76;
+  const std::vector<std::string> paragraphs = assumption_details(estimates);
+  std::string out =
+      paragraphs.empty() ? "" : style.heading("assumed", "  because a key is omitted");
+  for (const std::string& paragraph : paragraphs) {
+    std::istringstream rows(wrap_text(paragraph, kWidth, "  "));
+    for (std::string row; std::getline(rows, row);) out += "  " + row + "\n";
+  }
   return out;
 }
 

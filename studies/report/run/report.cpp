@@ -4,6 +4,8 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <set>
+#include "studies/report/summary/assumed.hpp"
 
 #include "engine/base/json.hpp"
 #include "studies/estimate/data_loss.hpp"
@@ -240,7 +242,9 @@ std::vector<SimulatedVsExact> compare_with_exact(const RunReportData& report, st
 
 void add_transient_outages_json(Json& service, const SingleFailureEffects& failures) {
   service["pauses"] = Json::array();
+  std::set<std::string> seen;  // a component is listed once, with its longest outage
   for (const SelfRecoveringOutage& pause : failures.self_recovering_outages) {
+    if (!seen.insert(pause.component_name).second) continue;
     service["pauses"].push_back({{"component", pause.component_name},
                                  {"length_s", pause.duration_s},
                                  {"until", name_of(pause.ended_by)}});
@@ -320,7 +324,9 @@ std::string report_json(const RunReportData& report) {
     }
     if (o.error_budget) objective["error_budget"] = error_budget_json(o);
     objective["verdict"] = name_of(objective_status(o, report.required_pass_fraction));
+    objective["strict_verdict"] = strict_verdict_name(o, report.required_pass_fraction);
   }
+  add_assumptions_json(json, estimates, report.required_pass_fraction);
   if (report.input_uncertainty != nullptr)
     json["input_uncertainty"] = input_uncertainty_json(report);
   if (estimates.costs) {

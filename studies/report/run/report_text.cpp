@@ -675,6 +675,7 @@ std::string report_text(const RunReportData& unscaled, const AnsiStyle& style, d
           assumed_rack_awareness_warning(Localiser(Language::english), report.topology);
       !assumed.empty())
     out += "\n" + labelled_line("assumption", style.warning(assumed));
+  out += assumption_details_text(unscaled.estimates, style);
   if (report.estimates.costs) out += costs_text(*report.estimates.costs, period, style);
   if (report.input_uncertainty != nullptr) out += input_uncertainty_text(report, style);
   if (report.exact_solution != nullptr) out += exact_comparison_text(report, style);

@@ -6,6 +6,7 @@
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/report.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -89,20 +90,22 @@ Json run_schema_definitions() {
     service[key] = with_description(estimate, find_measure(key)->help);
   Json group = {{"seldom_seen", warnings}};
   add_extra_measure_schemas(service, group, schema_properties_of_row(to_row(Estimate{})));
-  return {
-      {"estimate", object_schema_of(schema_properties_of_row(to_row(Estimate{})))},
-      {"service", measures_schema(service_measures(), service,
-                                  {"no_outage_probability", "time_to_first_outage_s"})},
-      {"group", measures_schema(group_measures(), group, {"detection_s"})},
-      {"objective",
-       object_schema_of({{"target", kNumberType}, {"met_probability", estimate}},
-                        {{"met_on_average", kBooleanType},
-                         {"met_probability_counting_requests", estimate},
-                         {"error_budget", object_schema_of({{"window_s", kNumberType},
-                                                            {"share_used", estimate},
-                                                            {"breach_probability", estimate}},
-                                                           {{"allowed_downtime_s", kNumberType}})},
-                         {"verdict", kStringType}})}};
+  return {{"estimate", object_schema_of(schema_properties_of_row(to_row(Estimate{})))},
+          {"service", measures_schema(service_measures(), service,
+                                      {"no_outage_probability", "time_to_first_outage_s"})},
+          {"group", measures_schema(group_measures(), group, {"detection_s"})},
+          {"objective",
+           object_schema_of(
+               {{"target", kNumberType}, {"met_probability", estimate}},
+               {{"met_on_average", kBooleanType},
+                {"met_probability_counting_requests", estimate},
+                {"error_budget", object_schema_of({{"window_s", kNumberType},
+                                                   {"share_used", estimate},
+                                                   {"breach_probability", estimate}},
+                                                  {{"allowed_downtime_s", kNumberType}})},
+                {"verdict", kStringType},
+                {"strict_verdict", with_description({{"enum", {"met", "missed", "not_shown"}}},
+                                                    "Verdict of --check --strict")}})}};
 }
 
 Json costs_schema() {
@@ -161,9 +164,10 @@ std::string run_output_schema() {
                                               {"services", map_schema_of(service_uncertainty)}})},
       {"assumed_repair_s", kNumberType},
       {"import", import_summary_schema()}};
-  return schema_document_text("result of nines run",
-                              command_output_schema("run", required, optional),
-                              run_schema_definitions());
+  return schema_document_text(
+      "result of nines run",
+      command_output_schema("run", required, with_assumption_schemas(optional)),
+      run_schema_definitions());
 }
 
 std::string solve_output_schema() {
@@ -237,6 +241,10 @@ std::string spof_output_schema() {
       {{"during_work", array_schema_of(window)},
        {"pauses", transient_outages_schema()},
        {"searched_order", kUnsignedType},
+       {"single_points_with_typical_values",
+        with_description(
+            kStringListSchema,
+            "Further single points of failure once typical values replace ideal ones")},
        {"minimal_paths", array_schema_of(kStringListSchema)},
        {"minimal_paths_complete", kBooleanType},
        {"unavailability", value},
@@ -248,6 +256,7 @@ std::string spof_output_schema() {
       "spof", {{"topology", kStringType}, {"services", map_schema_of(service)}},
       {{"input_hash", kStringType},
        {"order", kUnsignedType},
+       {"assumptions", with_assumption_schemas(Json::object()).at("assumptions")},
        {"stopped_by", kStopReasonSchema},
        {"not_reached", kStringListSchema},
        {"import", import_summary_schema()}});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -11,6 +12,7 @@
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/run/report.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 
 namespace nines::report {
@@ -249,6 +251,60 @@ std::string format_availability(const SpofResult& result, const StructuralAnalys
   return out;
 }
 
+const SingleFailureEffects& typical_effects_of(const SpofResult& result,
+                                               const std::string& service) {
+  static const SingleFailureEffects kNone;
+  const auto found = result.added_by_typical_values.find(service);
+  return found == result.added_by_typical_values.end() ? kNone : found->second;
+}
+
+/// Returns the assumptions about the components whose failure typical values make worse.
+AssumptionList assumptions_behind_effects(const SpofResult& result,
+                                          const SingleFailureEffects& added) {
+  AssumptionList measured;
+  AssumptionList behind;
+  std::set<std::string> components;
+  for (const SimulatedSpof& spof : added.spofs) components.insert(spof.name);
+  for (const SelfRecoveringOutage& pause : added.self_recovering_outages)
+    components.insert(pause.component_name);
+  for (const Assumption& assumption : result.assumptions) {
+    const HiddenHarm harm = assumption.idealisation->harm;
+    const bool needs_spof = harm == HiddenHarm::lost_writes || harm == HiddenHarm::failures;
+    if (!assumption.has_typical_values() || components.empty() ||
+        (needs_spof && added.spofs.empty()))
+      continue;
+    measured.push_back(&assumption);
+    if (std::ranges::any_of(assumption.affected_names,
+                            [&](const std::string& name) { return components.contains(name); }))
+      behind.push_back(&assumption);
+  }
+  return behind.empty() ? measured : behind;
+}
+
+std::vector<std::string> names_of_spofs(const SingleFailureEffects& effects) {
+  std::vector<std::string> names;
+  for (const SimulatedSpof& spof : effects.spofs) names.push_back(spof.name);
+  return names;
+}
+
+std::string format_assumed(const SpofResult& result, const StructuralAnalysis& s,
+                           const AnsiStyle& style) {
+  const Localiser english(Language::english);
+  const SingleFailureEffects& added = typical_effects_of(result, s.service);
+  const AssumptionList behind = assumptions_behind_effects(result, added);
+  if (behind.empty()) return {};
+  std::string out = "\n  " + style.warning("assumed: " + claims_text(english, behind)) +
+                    "\n    with typical values:\n";
+  if (!added.spofs.empty()) {
+    out += "    further single points of failure: " +
+           english.join_names(names_of_spofs(added), kMaxSpofRows) + "\n";
+  }
+  for (const std::string& line :
+       describe_transient_outages(english, added.self_recovering_outages, kMaxSpofRows))
+    out += "    " + line + "\n";
+  return out;
+}
+
 std::string format_service(const SpofResult& result, const StructuralAnalysis& s,
                            const AnsiStyle& style) {
   std::string out;
@@ -258,6 +314,8 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
     out +=
         "  " +
         (s.was_interrupted ? style.warning(no_spof_text + " found before the search was stopped")
+         : !typical_effects_of(result, s.service).spofs.empty()
+             ? style.warning("NOT SHOWN that there is " + no_spof_text)
          : !s.has_spof_outside_analysis ? style.good(no_spof_text)
                                         : style.warning(no_spof_text + " among the components")) +
         "\n";
@@ -273,7 +331,10 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
           "  {}  {}\n",
           style.bold(
               pad_right(strip_failure_domain_prefix(element_name(s, p.basic_event_index)), width)),
-          style.faint("if it fails, " + p.reason.english()));
+          style.faint("if it fails, " + p.reason.english() +
+                      (p.basic_event_index < s.events_with_failure_data_count
+                           ? ""
+                           : "; it has no failure modes, so it is in no cut set")));
     }
   }
   const Localiser english(Language::english);
@@ -283,6 +344,7 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
     out += "\n  " + style.warning("temporary outages after a single failure") + "\n";
   for (const std::string& line : describe_transient_outages(english, pauses, kMaxSpofRows))
     out += "    " + line + "\n";
+  out += format_assumed(result, s, style);
   out += format_maintenance_risks(s, style);
   if (!s.outage_causes_outside_analysis.empty()) {
     out += "\n  " +
@@ -316,11 +378,19 @@ std::string format_spof_json(const SpofResult& result) {
     json["not_reached"] = result.skipped_services;
   }
   json["services"] = Json::object();
+  AssumptionList notable;
   for (const StructuralAnalysis& s : result.services) {
     json["services"][s.service] = structure_json(s);
     add_transient_outages_json(json["services"][s.service],
                                result.single_failure_results.at(s.service));
+    const SingleFailureEffects& added = typical_effects_of(result, s.service);
+    append(notable, assumptions_behind_effects(result, added));
+    if (!added.spofs.empty())
+      json["services"][s.service]["single_points_with_typical_values"] = names_of_spofs(added);
   }
+  AssumptionList all;
+  for (const Assumption& assumption : result.assumptions) all.push_back(&assumption);
+  json["assumptions"] = assumptions_json(all, notable);
   return json.dump(2) + "\n";
 }
 

@@ -7,6 +7,7 @@
 
 #include "studies/estimate/single_failures.hpp"
 #include "studies/report/format/text.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::report {
@@ -19,6 +20,10 @@ struct SpofResult {
   std::vector<StructuralAnalysis> services = {};
   std::vector<std::string> skipped_services = {};  ///< not analysed because of an interruption
   std::string stopped_by = {};                     ///< "time" or "interrupt", if `was_interrupted`
+
+  std::vector<Assumption> assumptions = {};
+  /// By service: what typical values add to `single_failure_results`.
+  std::map<std::string, SingleFailureEffects> added_by_typical_values = {};
 
   bool was_interrupted() const {
     return !skipped_services.empty() || (!services.empty() && services.back().was_interrupted);

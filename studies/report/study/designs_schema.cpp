@@ -3,6 +3,7 @@
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/study/config_comparison.hpp"
 #include "studies/report/study/study_output.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -39,7 +40,7 @@ Json lifetime_costs_schema(const Json& estimate) {
 }  // namespace
 
 std::string compare_output_schema() {
-  Json optional_in_design = design_origin_schemas();
+  Json optional_in_design = with_assumption_schemas(design_origin_schemas());
   optional_in_design["problem"] = kStringType;
   const Json design =
       object_schema_of(with_estimate_list_schemas({{"name", kStringType}}), optional_in_design);
@@ -83,6 +84,16 @@ std::string study_export_schema() {
                               command_output_schema("study", required, optional));
 }
 
+static Json forecast_year_schema(const Json& estimate) {
+  return object_schema_of(
+      {{"paid", with_description(kNumberType, "Mean spending in the year")},
+       {"lost",
+        with_description(kNumberType,
+                         "Mean cost of downtime, failed requests and lost data in the year")},
+       {"downtime_s",
+        with_description(estimate, "Mean downtime of the least available service in the year")}});
+}
+
 std::string plan_output_schema() {
   const Json estimate = nullable(object_schema_of(schema_properties_of_row(to_row(Estimate{}))));
   const Json bound = object_schema_of(
@@ -99,13 +110,6 @@ std::string plan_output_schema() {
                                                     {"required_share", kNumberType}});
   const Json chosen = {{"type", Json::array({"integer", "null"})}};
   const Json costs = lifetime_costs_schema(estimate);
-  const Json year = object_schema_of(
-      {{"paid", with_description(kNumberType, "Mean spending in the year")},
-       {"lost",
-        with_description(kNumberType,
-                         "Mean cost of downtime, failed requests and lost data in the year")},
-       {"downtime_s",
-        with_description(estimate, "Mean downtime of the least available service in the year")}});
   const Json trial = object_schema_of(
       {{"path", with_description(kStringType, "Key path of the input")},
        {"text", with_description(kStringType, "Value of the input as written in the file")},
@@ -133,7 +137,7 @@ std::string plan_output_schema() {
             estimate,
             "Hourly cost of downtime at which this design costs the same as the chosen design")},
        {"years",
-        with_description(array_schema_of(year),
+        with_description(array_schema_of(forecast_year_schema(estimate)),
                          "Year-by-year forecast; only for the chosen design and the runner-up")}});
   const Json required = {{"seed", kUnsignedType}, {"confidence", kNumberType},
                          {"study", kStringType},  {"topology", kStringType},
@@ -145,11 +149,14 @@ std::string plan_output_schema() {
       {"objectives", array_schema_of(bound)},
       {"lifetime_s", with_description(kNumberType, "Equipment lifetime in seconds")},
       {"currency", kStringType},
+      {"chosen_with_typical_values",
+       with_description(chosen, "Design chosen with typical values in place of ideal defaults")},
       {"doubts", with_description(array_schema_of(trial),
                                   "Sensitivity analysis (--sensitivity or --report): the design "
                                   "chosen when one input is changed")}};
-  return schema_document_text("result of nines plan",
-                              command_output_schema("plan", required, optional));
+  return schema_document_text(
+      "result of nines plan",
+      command_output_schema("plan", required, with_assumption_schemas(optional)));
 }
 
 std::string trace_output_schema() {

@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/review/import_summary.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -126,6 +127,13 @@ std::vector<std::string> find_undecided_regressions(const Comparison& comparison
   for (const ComparedDesign& design : comparison.designs) {
     const RateReportingPeriod& basis = design.estimates.rate_basis;
     for (const DesignDifference& d : design.differences) {
+      if (is_worse_with_typical_values(comparison.designs.front(), design, d, tolerance)) {
+        sentences.push_back(fmt::format(
+            "not shown that {} is no worse in {}: {}", markdown_code_span(design.name),
+            measure_label_markdown(d, basis),
+            escape_markdown(assumed_text(Localiser(Language::english), design.estimates))));
+        continue;
+      }
       if (judge_regression(d, tolerance) != RegressionVerdict::undecided) continue;
       sentences.push_back(fmt::format(
           "{} may be worse in {}: {}; undecided after {}, with a difference of {}",
@@ -149,6 +157,12 @@ std::string comparison_markdown(const Comparison& comparison,
                        markdown_code_span(baseline.name));
     out += headline_and_causes_markdown(baseline, design, origins[i]);
     out += table_markdown(baseline, design, campaign.confidence);
+  }
+  for (const ComparedDesign& design : comparison.designs) {
+    const std::string assumed = assumed_text(Localiser(Language::english), design.estimates);
+    if (assumed.empty()) continue;
+    out += fmt::format("**Assumed** in {}: {}.\n\n", markdown_code_span(design.name),
+                       escape_markdown(assumed));
   }
   const std::vector<std::string> regressions =
       find_regressions(comparison, skipped, origins, tolerance.value_or(kNever));

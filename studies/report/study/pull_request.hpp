@@ -16,7 +16,8 @@ std::vector<std::string> find_regressions(const Comparison& comparison,
                                           const std::vector<SkippedInvalidDesign>& skipped,
                                           const DesignOrigins& origins, double tolerance);
 
-/// Returns a sentence for each measure whose confidence interval includes the margin.
+/// Returns a sentence for each measure whose confidence interval includes the margin, or that
+/// exceeds the margin with typical values in place of ideal defaults.
 std::vector<std::string> find_undecided_regressions(const Comparison& comparison, double tolerance);
 
 /// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <string_view>
+#include "studies/report/summary/assumed.hpp"
 
 #include <fmt/format.h>
 
@@ -549,7 +550,15 @@ std::string comparison_text(const Comparison& comparison,
     out += fmt::format("{} is invalid: {}\n\n", skipped_design.name, skipped_design.reason);
   }
   out += style.bold("Differences from " + comparison.designs.front().name) + "\n";
-  return out + differences.render(style, 2) + "\n" + variance_reduction_text(all_differences);
+  out += differences.render(style, 2) + "\n";
+  SummaryLines assumed;
+  for (const ComparedDesign& design : comparison.designs) {
+    const std::string text = assumed_text(Localiser(Language::english), design.estimates);
+    if (!text.empty())
+      assumed.push_back({"Assumed", design.name + ": " + text, SummaryTone::warning});
+  }
+  if (!assumed.empty()) out += summary_lines_text(assumed, style) + "\n";
+  return out + variance_reduction_text(all_differences);
 }
 
 std::string comparison_json(const Comparison& comparison,
@@ -575,6 +584,7 @@ std::string comparison_json(const Comparison& comparison,
     add_skipped();
     Json entry = {{"name", design.name}};
     add_estimate_lists(entry, design.estimates, design.differences, nullptr);
+    add_assumptions_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   add_skipped();

@@ -108,6 +108,11 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
   if (kind == BuiltInCategory::maintenance && context.is_import() && work.size() == 1) {
     return context.i18n("{} ({})", label, work.front().name);
   }
+  // Requests that fail although nothing has happened meet too little capacity.
+  if (category.name == Model().cause_categories.front().name && !category.is_mode_name &&
+      !context.report.campaign.steady_state && service.saturated_per_year_s &&
+      service.saturated_per_year_s->value > 0)
+    return context.i18n("overload");
   if (kind != BuiltInCategory::load) return label;
   const auto load_share = std::ranges::find(service.downtime_by_category, category.name,
                                             [](const CategoryShare& b) { return b.category.name; });
@@ -189,6 +194,26 @@ Estimate split_off_share(Estimate& share, double part) {
   return taken;
 }
 
+/// Relabels the time before detection in a group whose members restart sooner; otherwise "".
+std::string restart_before_failover_label(const SummaryContext& context,
+                                          const ServiceEstimates& service,
+                                          const std::vector<Cause>& causes) {
+  const Topology& topology = context.report.topology;
+  if (causes.size() != 1 || causes[0].phase != DowntimePhase::detection || !service.single_failures)
+    return {};
+  const auto group = std::ranges::find(topology.groups, causes[0].subject, &TopologyGroup::name);
+  if (group == topology.groups.end()) return {};
+  bool restarts = false;
+  bool fails_over = false;
+  for (const SelfRecoveringOutage& pause : service.single_failures->self_recovering_outages) {
+    if (pause.component_name != topology.name_of(group->members.front())) continue;
+    (pause.ended_by == SelfRecoveringOutage::EndedBy::restart ? restarts : fails_over) = true;
+  }
+  if (!restarts) return {};
+  return context.i18n(fails_over ? "{} restart or failure detection" : "{} restart",
+                      readable_name(*group));
+}
+
 /// Groups the cut sets that kept the service down, merging those of similar components.
 std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& context,
                                                      const ServiceEstimates& service) {
@@ -209,6 +234,11 @@ std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& conte
                  restart_of(similar.family_label(own->first)),
                  split_off_share(set.share, set.share.value - own->second));
       if (!(own->second > 0)) continue;
+    }
+    if (const std::string label = restart_before_failover_label(context, service, set.causes);
+        !label.empty()) {
+      shares.add(label, label, set.share);
+      continue;
     }
     const std::string general = group_failed_during_resync(topology, set.causes) != nullptr
                                     ? ""

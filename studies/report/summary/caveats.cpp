@@ -9,6 +9,7 @@
 #include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/schedule.hpp"
 #include "studies/report/format/cause_label.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "studies/run/stopping.hpp"
@@ -289,6 +290,26 @@ std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& 
   return {};
 }
 
+SummaryLines assumed_lines(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const Estimates& estimates = context.report.estimates;
+  const AssumptionList notable = notable_assumptions(estimates, context.required_share());
+  if (notable.empty()) return {};
+  SummaryLines lines{{.label = i18n("Assumed"),
+                      .text = assumed_text(i18n, estimates, context.required_share()),
+                      .tone = SummaryTone::warning,
+                      .is_downtime_caveat = true}};
+  Remedy remedy{Remedy::Kind::enter_typical_values};
+  for (const Assumption* const assumption : notable) {
+    if (assumption->has_typical_values())
+      add_unique(remedy.idealisations, std::string(assumption->idealisation->name));
+  }
+  if (!remedy.idealisations.empty()) lines[0].remedies = {remedy};
+  if (context.may_name_keys())
+    lines.push_back({lines[0].label, keys_to_set_text(i18n, notable, context.options.source)});
+  return lines;
+}
+
 SummaryLines warning_lines(const SummaryContext& context) {
   using Kind = Remedy::Kind;
   const Localiser& i18n = context.i18n;
@@ -327,10 +348,7 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
     risks.push_back(
         i18n("failures of {}", i18n.join_names(blind_spots.never_failing_infrastructure)));
   }
-  if (!blind_spots.groups_without_replication_lag.empty()) {
-    risks.push_back(i18n("writes lost to replication lag in {}",
-                         i18n.join_names(blind_spots.groups_without_replication_lag)));
-  }
+  append(risks, unmeasured_risks(i18n, context.report.estimates));
   if (blind_spots.has_no_replicated_data_loss) {
     risks.push_back(i18n("deletion or corruption that reaches all replicas"));
   }
@@ -344,7 +362,7 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
     return c.spec->capacity_per_s.has_value();
   };
   if (context.is_import() && std::ranges::none_of(topology.components, has_capacity))
-    risks.push_back(i18n("overload"));
+    add_unique(risks, i18n("overload"));
   std::erase(risks, "");
   if (risks.empty()) return {};
   const bool has_inner_list = std::ranges::any_of(risks, [](const std::string& risk) {

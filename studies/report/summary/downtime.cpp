@@ -62,10 +62,13 @@ std::string input_uncertainty_summary(const SummaryContext& context, const Servi
                             : nines_text(low) == nines_text(high)
                                 ? nines_text(low)
                                 : i18n("{} to {}", nines_text(high), nines_text(low));
-  return i18n(
+  const std::string range = i18n(
       "with input uncertainty: {}, {} nines (90 % range)",
       context.with_per_year_or_run_suffix(i18n.duration_range(low * period_s, high * period_s)),
       nines);
+  // A terminal shows the line `Inputs` right below; a window shows this text on its own.
+  return context.is_for_terminal() ? range
+                                   : range + i18n("; inputs without a range are taken as exact");
 }
 
 std::string outage_count_text(const SummaryContext& context, const ServiceEstimates& s) {
@@ -201,7 +204,9 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   const std::string label = context.i18n("Lost writes");
   if (losses.empty()) {
     if (context.is_import()) return {};  // an import does not model the data of every component
-    return {{label, context.i18n("none: no group in this model can lose writes")}};
+    return {{.label = label,
+             .text = context.i18n("none: no group in this model can lose writes"),
+             .dispensability = 2}};
   }
   sort_stably(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
@@ -221,17 +226,17 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   return lines;
 }
 
-/// Returns a line on outages that end without a repair (as by failover), the longest per component.
+/// Returns a line on outages that end without a repair (as by failover), the longest of each kind.
 SummaryLines transient_outage_lines(const SummaryContext& context) {
   std::vector<SelfRecoveringOutage> pauses;
-  std::set<std::string> seen;
+  std::set<std::pair<std::string, SelfRecoveringOutage::EndedBy>> seen;
   for (const ServiceEstimates* const s : context.top_level_services) {
     if (s->single_failures) append(pauses, s->single_failures->self_recovering_outages);
   }
   sort_stably(pauses, std::greater<>(),
               [](const SelfRecoveringOutage& p) { return std::round(1e3 * p.duration_s); });
   std::erase_if(pauses, [&](const SelfRecoveringOutage& pause) {
-    return !seen.insert(pause.component_name).second;
+    return !seen.emplace(pause.component_name, pause.ended_by).second;
   });
   if (pauses.empty()) return {};
   return {
@@ -267,7 +272,7 @@ SummaryLines single_service_lines(const SummaryContext& context) {
     outages.insert(
         0, frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; ");
   }
-  lines.push_back({i18n("Outages"), outages});
+  lines.push_back({.label = i18n("Outages"), .text = outages, .dispensability = 1});
   append(lines, data_loss_lines(context));
   lines.push_back({i18n("Causes"), causes_text(context, s)});
   append(lines, recovery_and_cost_lines(context));

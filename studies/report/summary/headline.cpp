@@ -5,7 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "models/mechanisms/failover/detection.hpp"
+
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
@@ -21,8 +21,7 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
   if (failed_requests_exceed_downtime(s)) {
     const double failed_share = failed_request_share(s).value_or(Estimate{}).value;
     const std::string requests_sentence =
-        i18n("The {} serves {} % of its requests.", name,
-             format_percent_digits(1.0 - failed_share, failed_share));
+        i18n("The {} serves {} % of its requests.", name, format_availability_digits(failed_share));
     return causes.empty()
                ? requests_sentence
                : i18n("{} Largest cause of failures: {}.", requests_sentence, causes.front().label);
@@ -110,27 +109,6 @@ std::optional<Remedy> find_main_cause_remedy(const SummaryContext& context,
   return std::nullopt;
 }
 
-std::optional<SummaryLine> find_instant_failover_caveat(const SummaryContext& context,
-                                                        const ServiceEstimates& whole) {
-  if (cannot_go_down(whole)) return std::nullopt;
-  std::vector<std::string> names;
-  for (const TopologyGroup* const group : groups_of_service(context.report.topology, whole.name)) {
-    const GroupSpec& spec = group->spec;
-    if (group->members.size() > group->cut_set_model.min_healthy && spec.detection &&
-        spec.failover && detects_perfectly(spec) && !(spec.failover->mean() > 0))
-      add_unique(names, group->declared_name());
-  }
-  if (names.empty()) return std::nullopt;
-  const Localiser& i18n = context.i18n;
-  return SummaryLine{
-      .label = i18n("Warning"),
-      .text = i18n("these figures assume instant detection and failover in {}; real ones take time",
-                   i18n.join_names(names)),
-      .tone = SummaryTone::warning,
-      .is_downtime_caveat = true,
-      .remedies = {{Remedy::Kind::set_failover_times, names.front()}}};
-}
-
 }  // namespace
 
 ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service) {
@@ -149,7 +127,7 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
     headline.main_cause_remedy =
         find_main_cause_remedy(context, s, whole, headline.causes[0].label);
   }
-  headline.instant_failover_caveat = find_instant_failover_caveat(context, whole);
+
   return headline;
 }
 

@@ -25,8 +25,6 @@ struct ServiceHeadline {
   std::vector<LabelledDowntimeCause> causes;  ///< largest share first
   /// Adds redundancy against the largest cause; nullopt if that would not help.
   std::optional<Remedy> main_cause_remedy = {};
-  /// Warns that the result assumes instant detection and failover; nullopt if it does not.
-  std::optional<SummaryLine> instant_failover_caveat = {};
 };
 
 /// Returns the headline of the service with this index in `Estimates::services`.

@@ -6,7 +6,6 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
-#include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {
 namespace {
@@ -111,19 +110,11 @@ KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates&
 void describe_absent_losses(const SummaryContext& context, const ServiceEstimates& service,
                             KeyFigure& figure) {
   const Localiser& i18n = context.i18n;
-  const Topology& topology = context.report.topology;
-  const std::vector<std::string> without_lag =
-      find_failure_model_omissions(topology).groups_without_replication_lag;
-  bool stores_data = false;
-  bool lacks_lag = false;
-  for (const TopologyGroup* const group : groups_of_service(topology, service.name)) {
-    stores_data = stores_data || group->policy->stores_data;
-    lacks_lag = lacks_lag || contains(without_lag, group->declared_name());
-  }
-  const bool is_modelled = stores_data && !lacks_lag;
-  figure.value = is_modelled ? i18n("None") : i18n("Not modelled");
-  figure.notes = {is_modelled ? i18n("no group in this model can lose writes")
-                  : lacks_lag ? i18n("a quorum group has no replication lag")
+  const bool stores_data =
+      std::ranges::any_of(groups_of_service(context.report.topology, service.name),
+                          [](const TopologyGroup* group) { return group->policy->stores_data; });
+  figure.value = stores_data ? i18n("None") : i18n("Not modelled");
+  figure.notes = {stores_data ? i18n("no group in this model can lose writes")
                               : i18n("no group replicates data")};
 }
 
@@ -217,8 +208,11 @@ std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language 
         figure.missing_input && figure.missing_input->kind == Remedy::Kind::set_write_rate;
     if (!lacks_write_rate && objective->kind != ObjectiveKind::experiments)
       figure.missing_input.reset();
+    // The budget goes with the figure that spends it: the failed requests, if they exceed downtime.
+    const bool counts_requests =
+        whole.failed_requests_count_against_slo && failed_requests_exceed_downtime(whole);
     if (const auto budget = error_budget_verdict(context, *objective))
-      downtime.verdicts.push_back(*budget);
+      (counts_requests ? availability : downtime).verdicts.push_back(*budget);
   }
   if (state == RunState::running) {
     for (KeyFigure& figure : figures) figure.title = context.i18n("{}, so far", figure.title);

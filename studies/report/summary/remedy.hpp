@@ -2,25 +2,27 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace nines::report {
 
 struct Remedy {
   enum class Kind : unsigned char {
-    double_element,      ///< add a second `subject`, a component or failure domain
-    add_member,          ///< add one more like `subject` to a group that is already redundant
-    set_slo,             ///< set an availability objective
-    set_rto,             ///< set a recovery time objective
-    set_rpo,             ///< set a recovery point objective
-    set_write_rate,      ///< give the service `subject` a write rate
-    set_failover_times,  ///< give the group `subject` a detection and a failover time
-    set_placement,       ///< say how the group `subject` places its replicas
-    show_spofs,          ///< show the single points of failure on the diagram
+    double_element,        ///< add a second `subject`, a component or failure domain
+    add_member,            ///< add one more like `subject` to a group that is already redundant
+    set_slo,               ///< set an availability objective
+    set_rto,               ///< set a recovery time objective
+    set_rpo,               ///< set a recovery point objective
+    set_write_rate,        ///< give the service `subject` a write rate
+    enter_typical_values,  ///< write the typical values of `idealisations`
+    set_placement,         ///< say how the group `subject` places its replicas
+    show_spofs,            ///< show the single points of failure on the diagram
     run_longer,
     run_again,
   };
   Kind kind = Kind::run_again;
   std::string subject = {};
+  std::vector<std::string> idealisations = {};  ///< their names
   bool operator==(const Remedy&) const = default;
 };
 

@@ -13,6 +13,7 @@ namespace nines::report {
 namespace {
 
 constexpr std::size_t kSummaryWidth = 100;
+constexpr std::ptrdiff_t kMaxSummaryRows = 18;
 
 std::string describe_runs(const SummaryContext& context) {
   const RunReportData& report = context.report;
@@ -41,13 +42,27 @@ SummaryLines next_command_lines(const SummaryContext& context) {
                                             [](const auto* s) { return !spof_names(*s).empty(); });
   const std::string text = has_spof ? i18n("`nines spof {}` lists the weak points", file)
                                     : i18n("`nines sources {}` ranks the inputs", file);
-  return {{label, text}};
+  return {{.label = label, .text = text, .dispensability = 3}};
 }
 
 void append_section(SummaryLines& lines, const std::vector<SummaryLines>& parts) {
   const std::size_t first = lines.size();
   for (const SummaryLines& part : parts) append(lines, part);
   if (lines.size() > first) lines[first].starts_section = true;
+}
+
+/// Omits what `--details` also shows, and then the blank lines. Returns false if nothing is left.
+bool shorten(SummaryLines& lines) {
+  const auto least_needed = std::ranges::max_element(lines, {}, &SummaryLine::dispensability);
+  if (least_needed != lines.end() && least_needed->dispensability > 0) {
+    if (least_needed->starts_section && least_needed + 1 != lines.end())
+      least_needed[1].starts_section = true;
+    lines.erase(least_needed);
+    return true;
+  }
+  const auto after_blank =
+      std::ranges::find(lines.rbegin(), lines.rend(), true, &SummaryLine::starts_section);
+  return after_blank != lines.rend() && std::exchange(after_blank->starts_section, false);
 }
 
 std::string with_tone(const AnsiStyle& style, SummaryTone tone, const std::string& text) {
@@ -132,14 +147,20 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
     lines = {{context.i18n("Warning"), context.i18n("No run finished"), SummaryTone::bad}};
     return summary;
   }
-  if (options.import_summary)
-    append_section(lines, {import_summary_lines(*options.import_summary, options.language)});
+  SummaryLines assumed = assumed_lines(context);
+  if (options.import_summary) {
+    SummaryLines imported = import_summary_lines(*options.import_summary, options.language);
+    const bool ends_with_not_read = !options.import_summary->not_read.empty();
+    imported.insert(imported.end() - (ends_with_not_read ? 1 : 0), assumed.begin(), assumed.end());
+    assumed.clear();
+    append_section(lines, {imported});
+  }
   const bool is_single_service = context.top_level_services.size() == 1;
   SummaryLines warnings = warning_lines(context);
   for (SummaryLine& line : warnings) line.is_downtime_caveat = true;
   append_section(lines,
                  {is_single_service ? single_service_lines(context) : per_service_lines(context)});
-  append_section(lines, {verdict_lines(context)});
+  append_section(lines, {assumed, verdict_lines(context)});
   append_section(lines, {warnings, unmodelled_risk_lines(context), input_quality_lines(context),
                          context.is_for_terminal() ? next_command_lines(context) : SummaryLines{}});
   if (!context.is_for_terminal()) return summary;
@@ -167,12 +188,19 @@ std::string summary_lines_text(const SummaryLines& lines, const AnsiStyle& style
 }
 
 std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style) {
+  const std::string title =
+      wrap_text(fmt::format("{}: {}, {}", style.bold(summary.topology_name), summary.run_count_text,
+                            summary.modelled_events_text),
+                kSummaryWidth, "  ");
   SummaryLines lines = summary.lines;
-  if (!lines.empty()) lines.back().text += summary.details_hint;
-  return wrap_text(fmt::format("{}: {}, {}", style.bold(summary.topology_name),
-                               summary.run_count_text, summary.modelled_events_text),
-                   kSummaryWidth, "  ") +
-         "\n" + summary_lines_text(lines, style);
+  while (true) {
+    SummaryLines shown = lines;
+    if (!shown.empty()) shown.back().text += summary.details_hint;
+    std::string text = title + "\n" + summary_lines_text(shown, style);
+    if (summary.is_of_import || std::ranges::count(text, '\n') <= kMaxSummaryRows ||
+        !shorten(lines))
+      return text;
+  }
 }
 
 }  // namespace nines::report

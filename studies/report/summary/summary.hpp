@@ -22,6 +22,8 @@ struct SummaryLine {
   bool is_downtime_caveat = false;  ///< a warning that must accompany the downtime figure
   bool starts_section = false;      ///< the terminal shows a blank line before it
   std::vector<Remedy> remedies = {};
+  /// If not 0, a summary that is too long for a terminal omits the line; the highest goes first.
+  int dispensability = 0;
 };
 using SummaryLines = std::vector<SummaryLine>;
 
@@ -47,6 +49,7 @@ struct SummaryOptions {
   std::optional<ImportSummary> import_summary = {};
   /// The files and flags of the import, quoted for a shell: "shop.yaml --nodes 5".
   std::string import_arguments = {};
+  const SourceText* source = nullptr;  ///< the file of the topology, for line numbers
 };
 
 /// Returns the lines "Read", "Assumed" and "Not read", which open any report on a configuration.

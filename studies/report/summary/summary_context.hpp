@@ -14,6 +14,9 @@ struct SummaryContext {
   Estimates estimates;  ///< scaled to a year or to a run, according to `rate_basis`
   std::vector<const ServiceEstimates*> top_level_services = {};  ///< least available first
 
+  double required_share() const {
+    return options.required_pass_fraction.value_or(kDefaultRequiredShareOfRuns);
+  }
   bool is_for_terminal() const { return options.medium == Medium::terminal; }
   bool is_import() const { return options.import_summary.has_value(); }
   /// True if the reader has a topology file and a terminal, so that advice may name keys.
@@ -92,6 +95,7 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
 std::string describe_modelled_events(const SummaryContext& context);
 /// Warns that maintenance is left unfinished at least once a year; otherwise returns "".
 std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& estimates);
+SummaryLines assumed_lines(const SummaryContext& context);
 SummaryLines warning_lines(const SummaryContext& context);
 SummaryLines unmodelled_risk_lines(const SummaryContext& context);
 SummaryLines input_quality_lines(const SummaryContext& context);

@@ -4,6 +4,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/objective_label.hpp"
+#include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {
@@ -79,7 +80,12 @@ std::string error_budget_note(const SummaryContext& context, const ObjectiveEsti
 SummaryLine verdict_and_probability(const SummaryContext& context, const ObjectiveEstimate& o) {
   const Localiser& i18n = context.i18n;
   const std::optional<double> required_share = context.options.required_pass_fraction;
-  const double required = required_share.value_or(kDefaultRequiredShareOfRuns);
+  const double required = context.required_share();
+  if (!is_shown(o, required)) {
+    return {{},
+            i18n("NOT SHOWN: {}", not_shown_reason(i18n, context.report.estimates, o, required)),
+            SummaryTone::warning};
+  }
   const double miss_share = 1.0 - o.effective_met_probability().value;
   const std::string missed_in = i18n("MISSED in {}", share_of_periods_text(context, o, miss_share));
   const std::string missed_on_average = i18n("MISSED on average");
@@ -113,9 +119,10 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
 /// Returns a line with the objective as its label, and the outcome as its text.
 SummaryLine objective_line(const SummaryContext& context, const ObjectiveEstimate& o) {
   SummaryLine line = verdict_and_probability(context, o);
+  line.label = objective_label(context.i18n, o);
+  if (!is_shown(o, context.required_share())) return line;
   const std::string uncertainty_note = input_uncertainty_note(context, o);
   if (!uncertainty_note.empty()) line.tone = std::max(line.tone, SummaryTone::warning);
-  line.label = objective_label(context.i18n, o);
   line.text += error_budget_note(context, o) + uncertainty_note;
   return line;
 }
@@ -131,13 +138,17 @@ bool has_per_service_version(const SummaryContext& context, const ObjectiveEstim
 /// Returns one line that lists the services by verdict: missed, mostly met or met.
 SummaryLines services_by_verdict_lines(const SummaryContext& context) {
   std::map<std::string, SummaryTone> tones;
+  std::vector<std::string> not_shown;
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (is_per_service_objective(o))
-      tones[o.subject] = std::max(tones[o.subject], objective_line(context, o).tone);
+    if (!is_per_service_objective(o)) continue;
+    tones[o.subject] = std::max(tones[o.subject], objective_line(context, o).tone);
+    if (!is_shown(o, context.required_share())) add_unique(not_shown, o.subject);
   }
+  std::erase_if(not_shown, [&](const std::string& s) { return tones[s] == SummaryTone::bad; });
   std::map<SummaryTone, std::vector<std::string>> names;
-  for (const ServiceEstimates* const s : context.top_level_services)
-    names[tones[s->name]].push_back(s->name);
+  for (const ServiceEstimates* const s : context.top_level_services) {
+    if (!contains(not_shown, s->name)) names[tones[s->name]].push_back(s->name);
+  }
   std::vector<std::string> parts;
   SummaryTone worst = SummaryTone::plain;
   const auto add = [&](SummaryTone tone, const char* verdict) {
@@ -146,10 +157,17 @@ SummaryLines services_by_verdict_lines(const SummaryContext& context) {
     worst = std::max(worst, tone);
   };
   add(SummaryTone::bad, "MISSED by {}");
+  if (!not_shown.empty()) {
+    parts.push_back(context.i18n("NOT SHOWN for {}", context.i18n.join_names(not_shown)));
+    worst = std::max(worst, SummaryTone::warning);
+  }
   add(SummaryTone::warning, "usually met by {}");
   add(SummaryTone::good, "met by {}");
   if (parts.empty()) return {};
-  return {{context.i18n("Objectives"), join(parts, "; "), worst}};
+  return {{.label = context.i18n("Objectives"),
+           .text = join(parts, "; "),
+           .tone = worst,
+           .dispensability = 1}};
 }
 
 }  // namespace

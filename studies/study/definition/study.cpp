@@ -334,11 +334,17 @@ class StudyReader {
       return list.items;
     }
     const Settings& range = s.map("range");
-    for (const char* key : {"from", "to", "steps", "scale"}) {
+    if (!range.has_or_invalid("steps") && !is_latin_hypercube()) {
+      diagnostics_.add_error({range.span.begin, range.span.begin + 1},
+                             "'range' has no 'steps'; expected a whole number");
+      return {};
+    }
+    if (range.is_invalid("steps")) return {};
+    for (const char* key : {"from", "to", "scale"}) {
       if (!range.has(key)) return {};  // the schema check has reported this error
     }
     LevelRange level_range{range.text("from"), range.text("to"),
-                           static_cast<std::size_t>(range.number("steps")),
+                           static_cast<std::size_t>(range.number_or("steps", 2)),
                            range.text("scale") == "logarithmic", is_integer};
     std::string problem;
     std::string hint;

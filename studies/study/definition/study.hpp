@@ -71,6 +71,7 @@ struct Study {
   Campaign campaign;                           ///< simulation settings, shared by all designs
   SimulatedEventFilter event_selection;  ///< simulate failures only, or a single chaos experiment
   PlanSettings plan_settings;
+  bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
   std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
 
   /// Returns a text such as "web servers = 4, mode = synchronous", or "as it is" for no changes.

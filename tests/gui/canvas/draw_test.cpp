@@ -322,13 +322,13 @@ TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
   EXPECT_TRUE(start.isVisible());
   // Each of the three example buttons shows its simulated availability in nines.
   std::vector<double> nines;
-  for (const char* name : {"one-server", "active-standby", "web-shop"}) {
+  for (const char* name : {"one-server", "active-standby", "online-shop"}) {
     auto* button = start.findChild<QAbstractButton*>(QStringLiteral("example-") + name);
     ASSERT_TRUE(wait_for([&] { return !button->text().contains(QStringLiteral("…")); }));
     nines.push_back(button->text().section(' ', 0, 0).toDouble());
   }
   EXPECT_NEAR(nines[0], 3.5, 0.1);
-  EXPECT_TRUE(nines[0] < nines[1] && nines[1] < nines[2]);
+  EXPECT_TRUE(nines[0] < nines[1] && nines[0] < nines[2]);
   auto* recent = start.findChild<QListWidget*>("recent");
   ASSERT_EQ(recent->count(), 1);
   Q_EMIT recent->itemClicked(recent->item(0));

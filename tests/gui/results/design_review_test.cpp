@@ -199,14 +199,13 @@ services:
 
 /// Joins the lines that `nines run` wrapped. A continuation line is indented by two spaces in the
 /// header, and by two spaces more than the text column below it.
-QString unwrap_summary(const QString& output) {
-  QString header = output.section("\n\n", 0, 0);
-  QString body = output.section("\n\n", 1);
-  const qsizetype text_column = QRegularExpression("^.*?  +").match(body).capturedLength();
-  return header.replace("\n  ", " ") + "\n" +
-         body.replace("\n" + QString(text_column + 2, ' '), " ");
+QString unwrap_summary(QString output) {
+  output.replace(QRegularExpression("\n  (?=\\S)"), " ");
+  const qsizetype text_column = QRegularExpression("\n(\\S.*?  +)").match(output).capturedLength(1);
+  return output.replace("\n" + QString(text_column + 2, ' '), " ");
 }
 
+/// A terminal omits some lines of a long summary, and the window does not.
 TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
   for (const char* name : {"one-server", "web-shop-in-use", "redis-min-replicas", "spof-moved",
                            "web-shop-two-racks"}) {
@@ -217,18 +216,23 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
     nines.start(to_qstring(nines::test::nines_executable_path()), {"run", QString(name) + ".yaml"});
     ASSERT_TRUE(nines.waitForFinished(120'000));
-    // The window has buttons instead of the command to run next and of the YAML for an SLO.
-    const QStringList lines = unwrap_summary(nines.readAllStandardOutput())
-                                  .remove(QRegularExpression("\nNext  .*|; to set an SLO.*"))
-                                  .split('\n', Qt::SkipEmptyParts);
+    // The window has buttons instead of the command to run next and of the YAML to write.
+    const QStringList lines =
+        unwrap_summary(nines.readAllStandardOutput())
+            .remove(QRegularExpression(
+                "\nNext  .*|; to set an SLO.*|\n +Set `.*|; --details shows more"))
+            .split('\n', Qt::SkipEmptyParts);
     QStringList expected;
     for (const QString& line : lines) expected << line.split("  ", Qt::SkipEmptyParts);
     for (QString& piece : expected) piece = piece.trimmed();
     const QStringList& summary_texts =
         window().results_page().painted_summary().screen_reader_texts();
     EXPECT_GE(lines.size(), 6);
-    EXPECT_EQ(to_utf8(summary_texts.mid(summary_texts.indexOf("Details") + 1).join('\n')),
-              to_utf8(expected.join('\n')));
+    qsizetype position = summary_texts.indexOf("Details");
+    for (const QString& piece : expected) {
+      position = summary_texts.indexOf(piece, position + 1);
+      ASSERT_GE(position, 0) << to_utf8(piece) << "\n" << to_utf8(summary_texts.join('\n'));
+    }
   }
 }
 

@@ -59,14 +59,15 @@ TEST_F(KeyFigures, AreMarkedAsPreliminaryWhileTheSimulationRuns) {
 }
 
 TEST_F(KeyFigures, WarnOfInstantFailoverOnlyIfAGroupHasIt) {
-  const QString warning = "assume instant detection and failover in db";
+  const QString warning = "Assumed: db fails over in no time";
   simulate_text(database_pair_yaml(""), 64);
   EXPECT_EQ(summary_texts().filter(warning).size(), 0);
   simulate_text(database_pair_yaml("", "30d", ""), 64);
   EXPECT_EQ(summary_texts().filter(warning).size(), 1);
-  click("set-failover-times");
-  EXPECT_TRUE(window().canvas().isVisible());
-  EXPECT_EQ(window().scene().selected_names(), QStringList{"db"});
+  click("enter-typical-values");
+  wait_until_idle();
+  EXPECT_NE(document().text().find("failover: 30s"), std::string::npos);
+  EXPECT_EQ(summary_texts().filter(warning).size(), 0);
 }
 
 TEST_F(KeyFigures, AreFollowedOnlyByTheBlocksThatALessonNames) {

@@ -10,6 +10,7 @@
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary.hpp"
+#include "studies/run/assumption_check.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "studies/study/sensitivity.hpp"
@@ -199,8 +200,9 @@ TEST(BlindSpots, IncludeLossesThatWouldViolateAnRpo) {
         "groups: {db: {members: db-*, " +
         group + "}}\nservices: {s: {from: users, through: db}}\n");
     const FailureModelOmissions found = find_failure_model_omissions(*loaded.topology);
+    const auto omits_lag = [](const Assumption& a) { return a.keys[0].path.back() == "lag"; };
     return std::pair(found.has_no_replicated_data_loss,
-                     found.groups_without_replication_lag.size());
+                     std::ranges::count_if(find_assumptions(*loaded.topology), omits_lag));
   };
   const std::string outage = "{mttf: 4y, mttr: 3h}";
   const std::string backed_up =
@@ -209,8 +211,8 @@ TEST(BlindSpots, IncludeLossesThatWouldViolateAnRpo) {
       "policy: quorum, election: {delay: {takes: 12s}}, recovery: 2h, write_quorum: ";
   EXPECT_TRUE(omissions(outage, backed_up).first);
   EXPECT_FALSE(omissions("{mttf: 9y, strike: {mode: disk}}", backed_up).first);
-  EXPECT_EQ(omissions(outage, quorum + "1").second, 1U);
-  EXPECT_EQ(omissions(outage, quorum + "2").second, 0U);
+  EXPECT_EQ(omissions(outage, quorum + "1").second, 1);
+  EXPECT_EQ(omissions(outage, quorum + "2").second, 0);
 }
 
 TEST(Shortfall, NamesTheFailureThatLeavesTheLeastCapacity) {
@@ -235,9 +237,7 @@ TEST(Summary, KeepsAPercentSignOnTheLineOfItsNumber) {
 }
 
 TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
-  // The longest summaries in the library, including blank and continuation lines.
-  constexpr std::size_t kMaxRowsForOneService = 18;
-  constexpr std::size_t kMaxRowsForSeveralServices = 23;
+  constexpr std::size_t kMaxRows = 18;  // including blank and continuation lines
   const std::regex english_words("\\b(the|of|in|and|down|year|with)\\b(?!-)");
   for (const std::string& name : library_topology_names()) {
     const LoadResult loaded = load_topology_file(library_topology_path(name));
@@ -246,8 +246,8 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
     campaign.runs = 4;
     campaign.horizon_s = kYear_s / 4;
     const CampaignOutcome outcome = run_campaign(topology.system(), campaign);
-    const Estimates estimates = estimate(topology.system(), campaign, outcome);
-    const std::size_t service_count = topology.services.size();
+    Estimates estimates = estimate(topology.system(), campaign, outcome);
+    check_assumptions(topology, topology.system(), campaign, campaign.runs, estimates);
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
       const report::RunSummaryText summary =
           report::make_summary({topology, campaign, outcome, estimates}, {language, name});
@@ -256,8 +256,7 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
       std::size_t row_count = 0;
       for (std::string row; std::getline(rows, row); ++row_count)
         EXPECT_LE(report::display_width(row), 100U) << name << ": " << row;
-      EXPECT_LE(row_count, service_count > 1 ? kMaxRowsForSeveralServices : kMaxRowsForOneService)
-          << text;
+      EXPECT_LE(row_count, kMaxRows) << text;
       for (const report::SummaryLine& line : summary.lines) {
         EXPECT_FALSE(language == report::Language::korean &&
                      std::regex_search(line.text, english_words))

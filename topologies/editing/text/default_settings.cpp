@@ -1,7 +1,10 @@
 #include "topologies/editing/text/default_settings.hpp"
 
 #include <algorithm>
+#include <map>
 
+#include "engine/base/lists.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
 
@@ -83,6 +86,51 @@ bool add_default_failover_settings(EditableYamlText& edit, const std::string& gr
     return true;
   return set_round_estimate(edit, path("failover"),
                             group->policy->uses_replication_streams ? "5s" : "20s");
+}
+
+bool edit_entries_of(EditableYamlText& edit, const std::vector<std::string>& names,
+                     const std::function<bool(const KeyPath& entry)>& change) {
+  const auto members_by_entry = [&] {
+    std::map<KeyPath, std::pair<std::size_t, std::vector<std::string>>> entries;
+    for (const std::string& name : names) {
+      const std::optional<YamlEntryLocation> at = locate_entry(edit.root(), name);
+      if (!at) continue;
+      auto& [range_size, members] = entries[{at->section, at->key}];
+      range_size = at->name_range_size;
+      members.push_back(name);
+    }
+    return entries;
+  };
+  for (const auto& [entry, range] : members_by_entry()) {
+    const auto split = [&](const std::string& name) { return split_from_name_range(edit, name); };
+    if (range.second.size() < range.first && !std::ranges::all_of(range.second, split))
+      return false;
+  }
+  return std::ranges::all_of(members_by_entry(),
+                             [&](const auto& entry) { return change(entry.first); });
+}
+
+bool enter_typical_values(EditableYamlText& edit, const std::vector<std::string>& idealisations) {
+  std::map<std::pair<KeyPath, std::string>, std::vector<std::string>> entries_by_change;
+  for (const Assumption& assumption : find_assumptions(parse_topology(edit))) {
+    if (!assumption.has_typical_values() || !contains(idealisations, assumption.idealisation->name))
+      continue;
+    for (const OmittedKey& key : assumption.keys)
+      entries_by_change[{{key.path.begin() + 2, key.path.end()}, key.typical}].push_back(
+          key.path[1]);
+  }
+  return std::ranges::all_of(entries_by_change, [&](const auto& item) {
+    const KeyPath& keys = item.first.first;
+    return edit_entries_of(edit, item.second, [&](KeyPath path) {
+      append(path, keys);
+      // `detection: dns` leaves no place for a key, so it must become a map.
+      const YamlValue* const choice = edit.find({path[0], path[1], path[2]});
+      if (keys.size() > 2 && choice != nullptr && choice->kind == YamlValue::Kind::scalar &&
+          !edit.set({path[0], path[1], path[2]}, "{" + choice->text + ": {}}"))
+        return false;
+      return edit.set(path, item.first.second);
+    });
+  });
 }
 
 bool set_detection_method(EditableYamlText& edit, const std::string& group_name,

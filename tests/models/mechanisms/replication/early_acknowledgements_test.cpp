@@ -128,17 +128,17 @@ TEST(EarlyAcknowledgements, AgreeWithTheExactSolution) {
         "policy: multi_primary, replication: {conflicts: 20 %, " + lag + "}"}) {
     const SimulatedTopology simulated =
         run_topology(fmt::format(R"(nines: 1
-domains: {{rack: {{failures: {{power: {{mttf: 30d, mttr: 1min}}}}}}}}
+domains: {{rack: {{failures: {{power: {{mttf: 3d, mttr: 1min}}}}}}}}
 components:
   users: {{kind: client}}
-  db-[1..2]: {{kind: node, domain: rack, failures: {{crash: {{mttf: 10d, mttr: 1min}},
-      disk: {{mttf: 40d, mttr: 10min, destroys_data: true}}}}}}
+  db-[1..2]: {{kind: node, domain: rack, failures: {{crash: {{mttf: 1d, mttr: 1min}},
+      disk: {{mttf: 4d, mttr: 1min, destroys_data: true}}}}}}
 groups:
   db: {{members: db-*, {}}}
 services: {{s: {{from: users, through: db, workload: {{writes: 100/s}}}}}}
 )",
                                  keys + backup),
-                     fixed_runs(10 * kYear_s, quick_or_long<std::uint64_t>(64, 256)));
+                     fixed_runs(kYear_s, quick_or_long<std::uint64_t>(64, 256)));
     expect_agrees(simulated.estimates.groups[0].losses->lost_writes_per_year,
                   kYear_s * *solve_exact(*simulated.system, {}).groups[0].lost_writes_per_s, keys);
   }

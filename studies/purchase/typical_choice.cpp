@@ -1,0 +1,57 @@
+// Checks whether the chosen design wins only through an ideal default.
+#include <algorithm>
+
+#include "studies/purchase/purchase.hpp"
+#include "studies/run/assumption_check.hpp"
+#include "studies/study/runner.hpp"
+
+namespace nines {
+namespace {
+
+bool typical_values_do_harm(const Estimates& estimates) {
+  constexpr double kNotableChange = 0.01;
+  const auto has_grown = [](const TypicalServiceFigures& s) {
+    return s.downtime_s.has_grown_by(0.0) || s.failed_request_time_s.has_grown_by(0.0) ||
+           s.loses_more_writes();
+  };
+  const auto is_met_less_often = [](const ObjectiveEstimate& o) {
+    return o.with_typical_values && (!is_shown(o) || o.with_typical_values->met_probability.value <
+                                                         o.met_probability.value - kNotableChange);
+  };
+  return std::ranges::any_of(estimates.assumption_effects->services, has_grown) ||
+         std::ranges::any_of(estimates.objectives, is_met_less_often);
+}
+
+}  // namespace
+
+void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                                      const PurchaseAnalysisOptions& options) {
+  if (!purchase.chosen_index || !loaded.study) return;
+  const CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
+  const LazilyCompiledTopology& topology = *chosen.compiled->topology;
+  Campaign campaign = chosen.compiled->campaign;
+  campaign.threads = options.threads;
+  campaign.interrupted = options.interrupted;
+  TypicalChoice& typical =
+      purchase.typical_choice.emplace(TypicalChoice{chosen.assessment.estimates});
+  check_assumptions(topology, topology.system(), campaign, chosen.assessment.runs,
+                    typical.estimates);
+  // Typical values only make designs worse, so a design that they leave alone still wins.
+  if (!typical_values_do_harm(typical.estimates)) return;
+  LoadedStudy study = loaded;
+  study.study->uses_typical_values = true;
+  study.study->plan_settings.max_runs_per_design = max_runs_per_trial(purchase);
+  DesignCache designs(study);
+  PlanScheduler scheduler(designs, nullptr);
+  const std::atomic<bool> never_interrupted = false;
+  if (!run_on_threads(scheduler, designs, options.threads,
+                      options.interrupted != nullptr ? *options.interrupted : never_interrupted))
+    return;
+  const PlanResult result = scheduler.result();
+  const DesignVerdict verdict = result.designs[*purchase.chosen_index].verdict;
+  typical.is_different =
+      verdict == DesignVerdict::infeasible || verdict == DesignVerdict::costs_more;
+  typical.chosen_index = result.chosen_index;
+}
+
+}  // namespace nines

@@ -1,0 +1,281 @@
+#include "studies/report/summary/assumed.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "engine/base/lists.hpp"
+#include "studies/report/format/schema_builders.hpp"
+#include "studies/report/summary/findings.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxClaims = 3;
+
+/// Groups by `key`, in the order of first appearance.
+template <class Key>
+std::vector<AssumptionList> grouped_by(const AssumptionList& assumptions, const Key& key) {
+  std::vector<AssumptionList> groups;
+  for (const Assumption* const assumption : assumptions) {
+    auto group = std::ranges::find(groups, key(*assumption),
+                                   [&](const AssumptionList& g) { return key(*g.front()); });
+    if (group == groups.end()) group = groups.emplace(group);
+    group->push_back(assumption);
+  }
+  return groups;
+}
+
+std::vector<AssumptionList> by_idealisation(const AssumptionList& assumptions) {
+  return grouped_by(assumptions, [](const Assumption& a) { return a.idealisation; });
+}
+
+std::vector<std::string> subjects_of(const AssumptionList& assumptions) {
+  std::vector<std::string> subjects;
+  for (const Assumption* const assumption : assumptions) subjects.push_back(assumption->subject);
+  return subjects;
+}
+
+std::string claim_text(const Localiser& i18n, const AssumptionList& same, std::size_t max_names) {
+  const Idealisation& ideal = *same.front()->idealisation;
+  const bool is_plural = same.size() > 1 && ideal.claim_of_several != nullptr;
+  return i18n(is_plural ? ideal.claim_of_several : ideal.claim,
+              i18n.join_names(subjects_of(same), max_names));
+}
+
+std::string key_within_entry(const OmittedKey& key) {
+  return join(std::span(key.path).subspan(2), ".");
+}
+
+AssumptionList all_assumptions(const Estimates& estimates) {
+  AssumptionList all;
+  if (!estimates.assumption_effects) return all;
+  for (const Assumption& assumption : estimates.assumption_effects->assumptions)
+    all.push_back(&assumption);
+  return all;
+}
+
+/// Returns "downtime is 4 min a year, not 7 s", and the like for lost writes.
+std::vector<std::string> grown_figures_text(const Localiser& i18n, const Estimates& estimates) {
+  const std::vector<TypicalServiceFigures>& services = estimates.assumption_effects->services;
+  const RateReportingPeriod& basis = estimates.rate_basis;
+  const auto per_period = [&](const std::string& amount) {
+    return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
+  };
+  const auto time = [&](double per_year_s) {
+    return per_year_s > 0 ? i18n.rough_duration(per_year_s * basis.period_years()) : "0";
+  };
+  const auto count = [&](double per_year) {
+    return format_two_significant_digits(per_year * basis.period_years());
+  };
+  const auto of_service = [&](const TypicalServiceFigures& s, const std::string& text) {
+    return services.size() > 1 ? i18n("{} ({})", text, s.service) : text;
+  };
+  std::vector<std::string> figures;
+  const auto outages = std::ranges::max_element(services, {}, [](const auto& s) {
+    return s.has_more_downtime() || s.fails_more_requests() ? s.failed_request_time_s.growth() : 0;
+  });
+  if (outages == services.end()) return figures;
+  const TypicalFigure& down = outages->downtime_s;
+  const TypicalFigure& requests = outages->failed_request_time_s;
+  const bool is_mostly_requests =
+      outages->fails_more_requests() && requests.growth() > 1.5 * down.growth();
+  if (outages->has_more_downtime() && !is_mostly_requests) {
+    figures.push_back(of_service(
+        *outages,
+        i18n("downtime is {}, not {}", per_period(time(down.typical)), time(down.as_written))));
+  } else if (outages->fails_more_requests()) {
+    figures.push_back(
+        of_service(*outages, i18n("failed requests equal {}, not {}",
+                                  per_period(time(requests.typical)), time(requests.as_written))));
+  }
+  const auto losses = std::ranges::find_if(services, &TypicalServiceFigures::loses_more_writes);
+  if (losses == services.end()) return figures;
+  const bool counts_writes = losses->lost_writes.has_grown_by(0.0);
+  const TypicalFigure& lost = counts_writes ? losses->lost_writes : losses->write_loss_events;
+  figures.push_back(of_service(
+      *losses,
+      i18n(counts_writes ? "lost writes are {}, not {}" : "losses of writes are {}, not {}",
+           per_period(count(lost.typical)), count(lost.as_written))));
+  return figures;
+}
+
+}  // namespace
+
+std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions) {
+  const std::vector<AssumptionList> groups = by_idealisation(assumptions);
+  return join(first_n(groups, kMaxClaims), i18n.in_context("claims")(", and "),
+              [&](const AssumptionList& same) { return claim_text(i18n, same, 2); });
+}
+
+std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
+                             const SourceText* source) {
+  const auto entry_of = [](const Assumption& a) { return a.keys.front().path[1]; };
+  const auto line_of = [&](const Assumption& a) -> std::size_t {
+    const bool is_in_file = source != nullptr && !source->is_in_cli_option(a.span) &&
+                            a.span.end > 0 && a.span.end <= source->text().size();
+    return is_in_file && entry_of(a) == a.subject ? source->position(a.span.begin).line : 0;
+  };
+  std::vector<std::string> parts;
+  for (const AssumptionList& same : grouped_by(assumptions, [&](const Assumption& a) {
+         return std::pair(a.span.begin, a.span.end > 0 ? "" : entry_of(a));  // a range is one entry
+       })) {
+    std::vector<std::string> keys;
+    std::vector<std::string> names;
+    for (const Assumption* const assumption : same) {
+      for (const OmittedKey& key : assumption->keys) {
+        add_unique(keys, "`" + key_within_entry(key) + "`");
+        if (names.size() < 2) add_unique(names, key.path[1]);
+      }
+    }
+    const std::string part = i18n.in_context("keys")(
+        "{} on {}", i18n.join_names(keys), names.front() + (names.size() > 1 ? " …" : ""));
+    const std::size_t line = line_of(*same.front());
+    parts.push_back(line > 0 ? i18n("{} (line {})", part, line) : part);
+  }
+  const std::string listed = join(first_n(parts, 2), "; ");
+  return parts.size() > 2 ? i18n("Set {}; {} more", listed, parts.size() - 2)
+                          : i18n("Set {}", listed);
+}
+
+AssumptionList assumptions_behind(const Estimates& estimates, const ObjectiveEstimate& objective,
+                                  double required_share) {
+  AssumptionList behind;
+  if (!estimates.assumption_effects || is_shown(objective, required_share)) return behind;
+  const bool is_measured = is_missed_with_typical_values(objective, required_share);
+  for (const CheckedAssumption& a : estimates.assumption_effects->assumptions) {
+    const bool hides_growth = objective.is_rpo() ? a.hides_losses : a.hides_outages;
+    if (is_measured ? hides_growth : hides_violations_of(a, objective)) behind.push_back(&a);
+  }
+  return behind;
+}
+
+std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
+                             const ObjectiveEstimate& objective, double required_share) {
+  const std::string claims =
+      claims_text(i18n, assumptions_behind(estimates, objective, required_share));
+  return is_missed_with_typical_values(objective, required_share)
+             ? i18n("met only if {}", claims)
+             : i18n("no run can miss it if {}", claims);
+}
+
+AssumptionList notable_assumptions(const Estimates& estimates, double required_share) {
+  AssumptionList notable;
+  if (!estimates.assumption_effects) return notable;
+  const AssumptionEffects& effects = *estimates.assumption_effects;
+  bool has_more_outages = false;
+  bool has_more_losses = false;
+  for (const TypicalServiceFigures& s : effects.services) {
+    has_more_outages = has_more_outages || s.has_more_downtime() || s.fails_more_requests();
+    has_more_losses = has_more_losses || s.loses_more_writes();
+  }
+  std::set<const Assumption*> behind_verdicts;
+  for (const ObjectiveEstimate& objective : estimates.objectives) {
+    const AssumptionList behind = assumptions_behind(estimates, objective, required_share);
+    behind_verdicts.insert(behind.begin(), behind.end());
+  }
+  for (const CheckedAssumption& a : effects.assumptions) {
+    if ((has_more_outages && a.hides_outages) || (has_more_losses && a.hides_losses) ||
+        behind_verdicts.contains(&a))
+      notable.push_back(&a);
+  }
+  return notable;
+}
+
+std::string assumed_text(const Localiser& i18n, const Estimates& estimates, double required_share) {
+  const AssumptionList notable = notable_assumptions(estimates, required_share);
+  if (notable.empty()) return {};
+  const std::string claims = claims_text(i18n, notable);
+  const std::string figures = join(grown_figures_text(i18n, estimates), "; ");
+  if (figures.empty()) return claims;
+  const Assumption& first = *notable.front();
+  const bool is_one_time = first.typical_s > 0 && std::ranges::all_of(notable, [&](const auto* a) {
+                             return a->typical_s == first.typical_s;
+                           });
+  return is_one_time
+             ? i18n("{}. With a typical {}, {}", claims, i18n.duration(first.typical_s), figures)
+             : i18n("{}. With typical values, {}", claims, figures);
+}
+
+std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Estimates& estimates) {
+  std::vector<std::string> risks;
+  for (const AssumptionList& same : by_idealisation(all_assumptions(estimates))) {
+    const char* const risk = same.front()->idealisation->unmodelled_risk;
+    if (*risk != '\0') risks.push_back(i18n(risk));
+  }
+  return risks;
+}
+
+std::vector<std::string> assumption_details(const Estimates& estimates) {
+  const Localiser english(Language::english);
+  std::vector<std::string> paragraphs;
+  for (const AssumptionList& same : by_idealisation(all_assumptions(estimates))) {
+    const auto keys = [&](const auto& value_of) {
+      return join(same.front()->keys, ", ", [&](const OmittedKey& key) {
+        return key_within_entry(key) + ": " + value_of(key);
+      });
+    };
+    paragraphs.push_back(fmt::format(
+        "{} ({}); {}", claim_text(english, same, 5), keys([](auto& key) { return key.spelling; }),
+        same.front()->has_typical_values()
+            ? std::string("typical: ") + same.front()->idealisation->typical
+            : "not measured"));
+  }
+  if (paragraphs.empty() || estimates.assumption_effects->runs == 0) return paragraphs;
+  const std::string figures = join(grown_figures_text(english, estimates), "; ");
+  paragraphs.push_back(fmt::format("with the typical values, in {}: {}",
+                                   format_count(estimates.assumption_effects->runs, "paired run"),
+                                   figures.empty() ? "no figure grows by 10 %" : figures));
+  return paragraphs;
+}
+
+Json assumptions_json(const AssumptionList& all, const AssumptionList& notable) {
+  const std::set<const Assumption*> is_notable(notable.begin(), notable.end());
+  Json list = Json::array();
+  for (const AssumptionList& same : by_idealisation(all)) {
+    AssumptionList changing;
+    std::ranges::copy_if(same, std::back_inserter(changing),
+                         [&](const Assumption* a) { return is_notable.contains(a); });
+    list.push_back({{"name", same.front()->idealisation->name},
+                    {"text", claim_text(Localiser(Language::english), same, 3)},
+                    {"entries", subjects_of(same)},
+                    {"measured", same.front()->has_typical_values()},
+                    {"matters_for", subjects_of(changing)}});
+  }
+  return list;
+}
+
+void add_assumptions_json(Json& json, const Estimates& estimates, double required_share) {
+  if (!estimates.assumption_effects) return;
+  json["assumptions"] =
+      assumptions_json(all_assumptions(estimates), notable_assumptions(estimates, required_share));
+  for (const TypicalServiceFigures& s : estimates.assumption_effects->services) {
+    json["with_typical_values"][s.service] = {
+        {"downtime_per_year_s", s.downtime_s.typical},
+        {"failed_request_time_per_year_s", s.failed_request_time_s.typical},
+        {"lost_writes_per_year", s.lost_writes.typical}};
+  }
+}
+
+Json with_assumption_schemas(Json properties) {
+  const Json names = array_schema_of(kStringType);
+  const Json assumption = object_schema_of(
+      {{"name", with_description(kStringType, "Identifier of the ideal default")},
+       {"text", with_description(kStringType, "The assumption in words")},
+       {"entries", with_description(names, "Entries of the topology that omit the key")},
+       {"measured", with_description(kBooleanType, "Whether a typical value is known")},
+       {"matters_for",
+        with_description(names,
+                         "Entries for which the assumption changes a figure or a verdict")}});
+  const Json figures = object_schema_of(
+      {{"downtime_per_year_s", with_description(kNumberType, "Mean downtime per year")},
+       {"failed_request_time_per_year_s",
+        with_description(kNumberType, "Downtime per year that would fail as many requests")},
+       {"lost_writes_per_year", with_description(kNumberType, "Mean lost writes per year")}});
+  properties["assumptions"] =
+      with_description(array_schema_of(assumption), "Omitted keys whose default is ideal");
+  properties["with_typical_values"] = with_description(
+      map_schema_of(figures), "Figures of each service with typical values in place of ideal ones");
+  return properties;
+}
+
+}  // namespace nines::report

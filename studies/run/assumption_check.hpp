@@ -1,0 +1,16 @@
+// Measures what the ideal defaults of a topology hide, by simulating it with typical values.
+#pragma once
+
+#include "studies/estimate/estimates.hpp"
+
+namespace nines {
+
+/// Sets `estimates.assumption_effects`, and what the objectives need for `is_shown`. `estimates`
+/// must come from `plain_runs` runs of `campaign`, with or without rare-event sampling.
+///
+/// A quarter of those runs is repeated with and without the typical values, on the same random
+/// failures. Their difference is added to `estimates`, so that rare causes stay in both figures.
+void check_assumptions(const Topology& topology, const System& system, const Campaign& campaign,
+                       std::uint64_t plain_runs, Estimates& estimates);
+
+}  // namespace nines

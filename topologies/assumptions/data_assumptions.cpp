@@ -1,0 +1,167 @@
+// The ideal defaults of replication, disks and backups.
+#include <algorithm>
+
+#include "engine/base/lists.hpp"
+#include "models/policies/quorum.hpp"
+#include "topologies/assumptions/finder.hpp"
+#include "topologies/features/group_facts.hpp"
+
+namespace nines {
+namespace {
+
+constexpr Idealisation kNoLag{
+    .name = "no_lag",
+    .keys = {{{"groups.replication.lag", "0s"}, {"streams.lag", "0s"}}},
+    .claim = "the replicas of {} never lag",
+    .harm = HiddenHarm::lost_writes,
+    .typical = "1 s (Amazon Aurora User Guide: a global database typically lags under 1 s)"};
+constexpr Idealisation kIndestructibleData{
+    .name = "indestructible_data",
+    .keys = {{{"components.failures.*.destroys_data", "false"}}},
+    .claim = "no failure destroys the data of {}",
+    .harm = HiddenHarm::lost_writes,
+    .unmodelled_risk = "lost disks"};
+constexpr Idealisation kIndestructibleBackup{
+    .name = "indestructible_backup",
+    .keys = {{{"groups.backup.by", "indestructible"}, {"groups.backups.*.by", "indestructible"}}},
+    .claim = "a backup of {} is always taken and never destroyed",
+    .harm = HiddenHarm::lost_writes,
+    .unmodelled_risk = "lost backups"};
+constexpr Idealisation kInstantResync{.name = "instant_resync",
+                                      .keys = {{{"groups.replication.resync", "unlimited"}}},
+                                      .claim = "an empty member of {} gets its data in no time",
+                                      .unmodelled_risk = "resync time"};
+constexpr Idealisation kUnlimitedLog{
+    .name = "unlimited_log",
+    .keys = {{{"groups.replication.log_retention", "unlimited"}}},
+    .claim = "the log of {} keeps all writes that a member has missed"};
+constexpr Idealisation kInstantCatchUp{.name = "instant_catch_up",
+                                       .keys = {{{"groups.replication.catch_up", "0s"}}},
+                                       .claim = "a member of {} catches up in no time"};
+constexpr Idealisation kInstantSnapshots{.name = "instant_snapshots",
+                                         .keys = {{{"groups.replication.ship", "0s"}}},
+                                         .claim = "the snapshots of {} arrive in no time"};
+constexpr Idealisation kNoReadErrors{.name = "no_read_errors",
+                                     .keys = {{{"groups.read_errors", "0"}}},
+                                     .claim = "a rebuild of {} can read every sector",
+                                     .unmodelled_risk = "read errors"};
+
+/// A path for all requests counts as one with writes, even if the workload has only reads.
+bool is_written_to(const Topology& topology, const GroupFacts& facts) {
+  return facts.gets_writes_as_dependency ||
+         std::ranges::any_of(facts.traffic, [&](const ServiceTrafficFacts& traffic) {
+           const TopologyService& service =
+               *std::ranges::find(topology.services, traffic.service, &TopologyService::name);
+           return traffic.has_writes &&
+                  (!service.has_workload() || service.spec.writes_per_s() > 0);
+         });
+}
+
+void add_lag_assumption(AssumptionFinder& finder, const TopologyGroup& group,
+                        const GroupFacts& facts) {
+  const GroupSpec& s = group.spec;
+  const ReplicationSpec replication = s.replication ? *s.replication : ReplicationSpec{};
+  if (group.members.size() < 2 || replication.stream.lag.is_explicit()) return;
+  const OmittedKey of_group = omitted_key(kNoLag.keys[0], group.declared_name(), "1s");
+  std::vector<OmittedKey> keys;
+  // Between several primaries, a stream has no settings of its own.
+  const bool has_stream_modes = group.policy->uses_replication_streams && !replication.conflicts;
+  if (!has_stream_modes) {
+    const bool acknowledges_early =
+        replication.conflicts ||
+        (s.write_quorum && election_can_lose_writes(s, facts.members.size()));
+    if (acknowledges_early) keys = {of_group};
+  }
+  for (std::size_t m = 1; has_stream_modes && m < group.members.size(); ++m) {
+    const ComponentSpec* const own = facts.members[m].stream;
+    const StreamSpec stream = replication.stream_of(own != nullptr ? &own->stream : nullptr);
+    if (!stream.mode.is(ReplicationMode::asynchronous) || stream.lag.is_explicit()) continue;
+    if (replication.stream.mode.is(ReplicationMode::asynchronous)) {
+      keys = {of_group};
+      break;
+    }
+    for (const TopologyComponent& component : finder.topology().components) {
+      if (component.replication_target == group.members[m].index)
+        keys.push_back(omitted_key(kNoLag.keys[1], component.name, "1s"));
+    }
+  }
+  if (keys.empty()) return;
+  Assumption& added = finder.add(kNoLag, group);
+  added.keys = std::move(keys);
+  added.typical_s = 1.0;
+}
+
+void add_indestructible_data(AssumptionFinder& finder, const TopologyGroup& group,
+                             const GroupFacts& facts) {
+  std::vector<OmittedKey> keys;
+  for (const MemberFacts& member : facts.members) {
+    for (const FailureSpec& mode : member.failure_modes()) {
+      if (mode.destroys_data.is_explicit()) return;
+      if (!keys.empty()) continue;
+      keys = {omitted_key(kIndestructibleData.keys[0], member.name)};
+      keys[0].path[3] = mode.name.name;
+    }
+  }
+  if (keys.empty()) return;
+  Assumption& added = finder.add(kIndestructibleData, group);
+  added.keys = std::move(keys);
+  added.hides_violations = group.members.size() == 1;  // replicas make a lost disk harmless
+}
+
+void add_indestructible_backup(AssumptionFinder& finder, const TopologyGroup& group) {
+  std::vector<OmittedKey> keys;
+  for (const BackupSpec& backup : group.spec.all_backups()) {
+    if (backup.by.is_stated()) continue;
+    const std::string& name = backup.name.name;
+    keys.push_back(
+        omitted_key(kIndestructibleBackup.keys[name.empty() ? 0 : 1], group.declared_name()));
+    if (!name.empty()) keys.back().path[3] = name;
+  }
+  if (keys.empty()) return;
+  Assumption& added = finder.add(kIndestructibleBackup, group);
+  added.keys = std::move(keys);
+  added.hides_violations = true;
+}
+
+void add_ideal_recovery(AssumptionFinder& finder, const TopologyGroup& group,
+                        const GroupFacts& facts) {
+  const GroupSpec& s = group.spec;
+  if (s.rebuild && !s.read_errors) finder.add(kNoReadErrors, group);
+  if (group.members.size() < 2 || !(s.replication || s.election)) return;
+  const ReplicationSpec replication = s.replication ? *s.replication : ReplicationSpec{};
+  if (facts.can_lose_data() && !replication.resync_bytes_per_s.is_stated())
+    finder.add(kInstantResync, group);
+  const bool is_periodic = replication.stream.mode.is(ReplicationMode::periodic);
+  if (is_periodic && !replication.stream.ship.is_explicit()) finder.add(kInstantSnapshots, group);
+  if (replication.resync_bytes_per_s && !replication.log_retention_s.is_stated() && !is_periodic &&
+      !replication.conflicts)
+    finder.add(kUnlimitedLog, group);
+  if (s.election && !replication.catch_up && is_written_to(finder.topology(), facts))
+    finder.add(kInstantCatchUp, group);
+}
+
+}  // namespace
+
+Idealisations data_idealisations() {
+  static constexpr std::array kAll{
+      &kNoLag,        &kIndestructibleData, &kIndestructibleBackup, &kInstantResync,
+      &kUnlimitedLog, &kInstantCatchUp,     &kInstantSnapshots,     &kNoReadErrors};
+  return kAll;
+}
+
+void find_data_assumptions(AssumptionFinder& finder) {
+  std::vector<GroupFacts> all_facts;
+  for (const TopologyGroup* const group : finder.groups()) {
+    if (!group->policy->stores_data) continue;
+    if (all_facts.empty()) all_facts = collect_group_facts(finder.topology());
+    const GroupFacts& facts =
+        all_facts[static_cast<std::size_t>(group - finder.topology().groups.data())];
+    add_ideal_recovery(finder, *group, facts);
+    if (!is_written_to(finder.topology(), facts)) continue;
+    add_lag_assumption(finder, *group, facts);
+    add_indestructible_backup(finder, *group);
+    if (!facts.can_lose_data()) add_indestructible_data(finder, *group, facts);
+  }
+}
+
+}  // namespace nines

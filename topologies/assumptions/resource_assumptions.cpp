@@ -1,0 +1,180 @@
+// The ideal defaults of components, capacity, crews and maintenance.
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "topologies/assumptions/finder.hpp"
+#include "topologies/features/domains.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kTypicalStart_s = 97.0;
+
+constexpr Idealisation kNoFailures{
+    .name = "no_failures",
+    .keys = {{{"components.failures", "{}"}}},
+    .claim = "{} never fails",
+    .harm = HiddenHarm::failures,
+    .typical =
+        "a failure in 3.8 years, repaired in 8 h (Birke et al., DSN 2014: 5,129 physical servers)",
+    .claim_of_several = "{} never fail"};
+constexpr Idealisation kInstantStart{
+    .name = "instant_start",
+    .keys = {{{"components.runs_on.start", "0s"}}},
+    .claim = "{} starts on a host in no time",
+    .harm = HiddenHarm::start_time,
+    .typical = "97 s (Mao and Humphrey, IEEE CLOUD 2012: a Linux virtual machine on Amazon EC2)",
+    .claim_of_several = "{} start on a host in no time"};
+constexpr Idealisation kUnlimitedPeers{.name = "unlimited_peers",
+                                       .keys = {{{"components.capacity", "unlimited"}}},
+                                       .claim = "the capacity of {} is unlimited",
+                                       .harm = HiddenHarm::failed_requests,
+                                       .typical = "the capacity of the other members of the group"};
+constexpr Idealisation kUnlimitedCapacity{.name = "unlimited_capacity",
+                                          .keys = {{{"components.capacity", "unlimited"}}},
+                                          .claim = "no load is too much for {}",
+                                          .unmodelled_risk = "overload"};
+constexpr Idealisation kInstantRestart{.name = "instant_restart",
+                                       .keys = {{{"components.restart", "0s"}}},
+                                       .claim = "no restart of {} follows an outage of its domain"};
+constexpr Idealisation kUnlimitedRoom{.name = "unlimited_room",
+                                      .keys = {{{"components.room", "unlimited"}}},
+                                      .claim = "any number of components can run on {}"};
+constexpr Idealisation kInstantWarmUp{.name = "instant_warm_up",
+                                      .keys = {{{"groups.warm_up", "0s"}}},
+                                      .claim = "the cache {} refills in no time",
+                                      .unmodelled_risk = "cold caches"};
+constexpr Idealisation kUnlimitedQueue{.name = "unlimited_queue",
+                                       .keys = {{{"groups.size", "unlimited"}}},
+                                       .claim = "the queue {} is never full",
+                                       .unmodelled_risk = "full queues"};
+constexpr Idealisation kCertainScaleOut{.name = "certain_scale_out",
+                                        .keys = {{{"groups.scaling.fails_to_start", "0 %"}}},
+                                        .claim = "every new member of {} starts"};
+constexpr Idealisation kInstantOverloadRestart{
+    .name = "instant_overload_restart",
+    .keys = {{{"groups.overload.restart", "0s"}}},
+    .claim = "a restart of {} after an overload takes no time"};
+constexpr Idealisation kUnlimitedSpares{.name = "unlimited_spares",
+                                        .keys = {{{"crews.spares", "unlimited"}}},
+                                        .claim = "the spare parts of {} never run out"};
+constexpr Idealisation kInstantResponse{.name = "instant_response",
+                                        .keys = {{{"crews.response", "0s"}}},
+                                        .claim = "a page to {} is answered at once",
+                                        .unmodelled_risk = "the time to answer a page"};
+constexpr Idealisation kNoIgnoredAlerts{.name = "no_ignored_alerts",
+                                        .keys = {{{"alerts.ignored", "0 %"}}},
+                                        .claim = "no notification of {} is ignored"};
+constexpr Idealisation kInstantRollback{.name = "instant_rollback",
+                                        .keys = {{{"maintenance.bad.rollback", "0s"}}},
+                                        .claim = "a rollback of {} takes no time",
+                                        .unmodelled_risk = "rollback time"};
+
+/// A component that runs on a host or depends on others may stand for software that fails only with
+/// them. A file with scripted faults is a scenario, in which the rest is meant to stay up.
+void add_if_it_never_fails(AssumptionFinder& finder, const TopologyComponent& component) {
+  if (finder.topology().scripted_faults.empty() && !component.spec->failures.is_explicit() &&
+      component.failure_modes().empty() && component.candidate_hosts.empty() &&
+      component.dependencies.empty())
+    finder.add(kNoFailures, component, "{hardware: {mttf: 3.8y, mttr: 8h, effect: silent}}");
+}
+
+void find_ideal_members(AssumptionFinder& finder) {
+  const Topology& topology = finder.topology();
+  const bool has_load = std::ranges::any_of(topology.services, &TopologyService::has_workload);
+  std::set<std::size_t> seen;
+  for (const TopologyGroup* const group : finder.groups()) {
+    std::vector<const TopologyComponent*> members;
+    std::string peer_capacity;
+    for (const ComponentOrGroupRef ref : group->members_across_shards()) {
+      if (ref.is_group || !topology.components[ref.index].has_network_role(NetworkRole::end_point))
+        continue;
+      const TopologyComponent& member = topology.components[ref.index];
+      if (member.spec->capacity_per_s && peer_capacity.empty())
+        peer_capacity = fmt::format("{}/s", *member.spec->capacity_per_s);
+      if (seen.insert(ref.index).second) members.push_back(&member);
+    }
+    for (const TopologyComponent* const member : members) {
+      if (group->dependencies.empty()) add_if_it_never_fails(finder, *member);
+      if (!has_load || !finder.gets_requests(*group) || member->spec->capacity_per_s.is_stated())
+        continue;
+      Assumption& added = finder.add(peer_capacity.empty() ? kUnlimitedCapacity : kUnlimitedPeers,
+                                     *member, peer_capacity);
+      // An overload starts with the failure of any member.
+      if (peer_capacity.empty()) continue;
+      for (const TopologyComponent* const peer : members)
+        added.affected_names.push_back(peer->name);
+    }
+  }
+  for (const TopologyComponent& guest : topology.components) {
+    for (const std::size_t host : guest.candidate_hosts) {
+      if (seen.insert(host).second) add_if_it_never_fails(finder, topology.components[host]);
+    }
+  }
+}
+
+void find_ideal_hosting(AssumptionFinder& finder) {
+  const Topology& topology = finder.topology();
+  std::set<std::size_t> hosts;
+  for (const TopologyComponent& component : topology.components) {
+    const ComponentSpec& s = *component.spec;
+    if (s.runs_on && !s.runs_on->start.is_explicit())
+      finder.add(kInstantStart, component, fmt::format("{}s", kTypicalStart_s)).typical_s =
+          kTypicalStart_s;
+    if (s.runs_on && *s.runs_on->moves && component.candidate_hosts.size() > 1)
+      hosts.insert(component.candidate_hosts.begin(), component.candidate_hosts.end());
+    if (!s.restart && !s.runs_on && component.has_network_role(NetworkRole::end_point) &&
+        depends_on_failure_domain(topology, component))
+      finder.add(kInstantRestart, component);
+  }
+  for (const std::size_t host : hosts) {
+    const TopologyComponent& component = topology.components[host];
+    if (!component.spec->room.is_stated() && component.has_network_role(NetworkRole::end_point))
+      finder.add(kUnlimitedRoom, component);
+  }
+}
+
+void find_ideal_operations(AssumptionFinder& finder) {
+  const Topology& topology = finder.topology();
+  for (const TopologyCrew& crew : topology.crews) {
+    if (!crew.spec.spares.is_stated()) finder.add(kUnlimitedSpares, crew.name, crew.span);
+    if (crew.is_paged_or_has_non_repair_tasks && !crew.spec.response)
+      finder.add(kInstantResponse, crew.name, crew.span);
+  }
+  for (const TopologyAlert& alert : topology.alerts) {
+    if (!alert.spec.ignored.is_explicit()) finder.add(kNoIgnoredAlerts, alert.name, alert.span);
+  }
+  for (const PlannedWork& work : topology.planned_work) {
+    if (work.spec.bad && !work.spec.bad->rollback.is_explicit())
+      finder.add(kInstantRollback, work.name, work.spec.span);
+  }
+}
+
+}  // namespace
+
+Idealisations resource_idealisations() {
+  static constexpr std::array kAll{
+      &kNoFailures,      &kInstantStart,           &kUnlimitedPeers,  &kUnlimitedCapacity,
+      &kInstantRestart,  &kUnlimitedRoom,          &kInstantWarmUp,   &kUnlimitedQueue,
+      &kCertainScaleOut, &kInstantOverloadRestart, &kUnlimitedSpares, &kInstantResponse,
+      &kNoIgnoredAlerts, &kInstantRollback};
+  return kAll;
+}
+
+void find_resource_assumptions(AssumptionFinder& finder) {
+  find_ideal_members(finder);
+  find_ideal_hosting(finder);
+  for (const TopologyGroup* const group : finder.groups()) {
+    const GroupSpec& s = group->spec;
+    if (s.warm_up && !s.warm_up.is_explicit()) finder.add(kInstantWarmUp, *group);
+    if (s.drains_per_s && !s.size.is_stated()) finder.add(kUnlimitedQueue, *group);
+    if (s.scaling && !s.scaling->fails_to_start) finder.add(kCertainScaleOut, *group);
+    if (s.overload && s.overload->restarts_after && !s.overload->restart.is_explicit())
+      finder.add(kInstantOverloadRestart, *group);
+  }
+  find_ideal_operations(finder);
+}
+
+}  // namespace nines
