@@ -123,6 +123,8 @@ struct CompiledComponent {
   std::vector<CompiledFailureMode> failure_modes;
   /// The modes that destroy its data: its own, and those of the domains that contain it.
   std::vector<FailureModeId> data_loss_modes;
+  /// 1 from leaving a host until starting on the next, if that destroys its data; otherwise kNone.
+  VariableId has_left_its_data = kNone<VariableId>;
   /// False once its reserve has run out, if that stops it in an orderly way; otherwise kNone.
   SignalId reserve_before_shutdown = kNone<SignalId>;
   std::vector<const CompiledComponent*> depends_on;  ///< other components that `usable` reads

@@ -11,7 +11,7 @@ const std::vector<FailureSpec>& MemberFacts::failure_modes() const {
 }
 
 bool MemberFacts::can_lose_data() const {
-  return is_in_destructive_domain ||
+  return is_in_destructive_domain || (!is_group() && spec->loses_data_in_a_move()) ||
          std::ranges::any_of(failure_modes(),
                              [](const FailureSpec& mode) { return mode.destroys_data.is(true); });
 }

@@ -29,7 +29,7 @@ struct MemberFacts {
   bool is_group() const { return spec == nullptr; }
   bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
   const std::vector<FailureSpec>& failure_modes() const;
-  /// True if a failure mode of the member, or of one of its domains, has `destroys_data`.
+  /// True if a move, or a failure mode of the member or of its domains, has `destroys_data`.
   bool can_lose_data() const;
 };
 

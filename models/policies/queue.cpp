@@ -30,7 +30,7 @@ class WriteQueue final : public Reaction {
     VariableId holds_all_queued_writes{};  ///< the member holds every queued write
     /// The newest writes, which it lacks; may exceed the backlog. kNone: it is never the last copy.
     FluidId missed_writes = kNone<FluidId>;
-    std::vector<FailureModeId> data_loss_modes;  ///< failure modes that destroy the member's data
+    const CompiledComponent* component = nullptr;
   };
   struct Config {
     std::vector<Member> members;
@@ -89,7 +89,7 @@ class WriteQueue final : public Reaction {
     bool holder_wiped = false;
     bool holder_remains = false;
     for (const Member& member : config_.members) {
-      const bool destroyed = is_being_destroyed(context, member.data_loss_modes);
+      const bool destroyed = is_being_destroyed(context, *member.component);
       if (destroyed && holds_some_of_the_backlog(context, member)) {
         context.set_level(member.missed_writes, 0.0);
         context.raise_level(member.missed_writes, config_.backlog);
@@ -207,7 +207,7 @@ void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const 
     WriteQueue::Member member_config;
     member_config.usable = member.usable;
     member_config.holds_all_queued_writes = model.variable_tested_by(member.conditions.front());
-    member_config.data_loss_modes = member.component->data_loss_modes;
+    member_config.component = member.component;
     watch_data_loss(watches, *member.component);
     if (group.replication_measures && group.members.size() > 1)
       member_config.missed_writes =

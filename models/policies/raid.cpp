@@ -55,7 +55,7 @@ class RaidArray final : public Reaction {
  public:
   struct Disk {
     SignalId usable;
-    std::vector<FailureModeId> data_loss_modes;
+    const CompiledComponent* component;
     VariableId has_data;
     TimerId rebuild_timer;
   };
@@ -124,7 +124,7 @@ class RaidArray final : public Reaction {
   }
 
   static void apply_disk_loss(ReactionContext& context, const Disk& disk) {
-    if (!is_being_destroyed(context, disk.data_loss_modes)) return;
+    if (!is_being_destroyed(context, *disk.component)) return;
     context.set(disk.has_data, 0);
     context.cancel(disk.rebuild_timer);
   }
@@ -251,7 +251,7 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs& inputs, const G
   config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
   config.data_losses = group.replication_measures->data_losses;
   for (const CompiledGroup::Member& member : group.members) {
-    RaidArray::Disk disk{member.usable, member.component->data_loss_modes,
+    RaidArray::Disk disk{member.usable, member.component,
                          model.variable_tested_by(member.conditions.front()),
                          model.add_timer(group.name + "/rebuild/" + member.name(),
                                          Message("the rebuild of {} finishes", member.name()))};

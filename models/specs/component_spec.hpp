@@ -35,6 +35,8 @@ struct ComponentSpec : MapSpec {
   FlagField shuts_down = key("shuts_down");
   DependencySpec dependencies = shared_keys<DependencySpec>();
   StreamSpec stream = shared_keys<StreamSpec>();
+
+  bool loses_data_in_a_move() const { return runs_on && runs_on->destroys_data.is(true); }
 };
 
 }  // namespace nines

@@ -30,6 +30,7 @@ struct HostingSpec : MapSpec {
   TimeField start = key("start");
   Field<double> reattach_s = key("reattach");
   FlagField moves = key("moves");
+  FlagField destroys_data = key("destroys_data");
   Field<LocatedName> scheduler = key("scheduler");
   Field<double> memory_bytes = key("memory");
   Field<double> cpu = key("cpu");

@@ -266,6 +266,8 @@ class TopologyCompiler {
         hosts.push_back(&system_.components[h]);
       }
       component.candidate_hosts = hosts;
+      if (declared.spec->loses_data_in_a_move())
+        component.has_left_its_data = model_.add_variable({component.name + "/left data", 0, 1, 0});
       hosting_by_component_.emplace(
           component_index,
           place_on_host(component, std::move(hosts), declared.initial_host_index, model_));

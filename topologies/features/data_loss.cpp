@@ -86,11 +86,15 @@ void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     if (holders.contains(c)) continue;
     const TopologyComponent& component = topology.components[c];
+    std::vector<const FlagField*> keys;
+    if (component.spec->runs_on) keys.push_back(&component.spec->runs_on->destroys_data);
     for (const FailureSpec& mode : component.failure_modes()) {
-      if (!mode.destroys_data.is(true) || mode.strike) continue;
-      if (!reported.insert(mode.destroys_data.value_span.begin).second) continue;
+      if (!mode.strike) keys.push_back(&mode.destroys_data);
+    }
+    for (const FlagField* const key : keys) {
+      if (!key->is(true) || !reported.insert(key->value_span.begin).second) continue;
       diagnostics.add_ineffective_key_error(
-          mode.destroys_data,
+          *key,
           Message("'{}' holds neither a backup nor the data of a group (raid, primary_replica, "
                   "multi_primary, quorum, queue)",
                   component.declared_name()));

@@ -186,9 +186,15 @@ void check_hosts(const Topology& topology, Diagnostics& diagnostics) {
                                     Message(host.kind->schema.name)));
       break;
     }
+    if (s.live_migration.is(true) && s.destroys_data.is(true)) {
+      diagnostics.add_error(s.destroys_data.key_span,
+                            "a live migration keeps the data; expected only one of "
+                            "'live_migration' and 'destroys_data'");
+    }
     const bool is_pinned = s.moves.is(false);
-    for (const SpecKey& key : SpecKeys{s.evicted_after, s.scheduler, s.reattach_s, s.priority,
-                                       s.preempt, s.failback_after, s.live_migration}) {
+    for (const SpecKey& key :
+         SpecKeys{s.evicted_after, s.scheduler, s.reattach_s, s.priority, s.preempt,
+                  s.failback_after, s.live_migration, s.destroys_data}) {
       if (is_pinned) {
         diagnostics.add_ineffective_key_error(
             key, Message("'{}' never moves to another host ('moves: false')", component.name));

@@ -59,13 +59,23 @@ bool is_being_destroyed(const StateView& state, const std::vector<FailureModeId>
                              [&](FailureModeId mode) { return state.has_failed(mode); });
 }
 
+bool is_being_destroyed(const StateView& state, const CompiledComponent& component) {
+  return is_being_destroyed(state, component.data_loss_modes) ||
+         (component.has_left_its_data != kNone<VariableId> &&
+          state.variable(component.has_left_its_data) != 0);
+}
+
 void watch_data_loss(WatchList& watches, const CompiledComponent& component) {
+  if (component.has_left_its_data != kNone<VariableId>)
+    watches.variables.push_back(component.has_left_its_data);
   for (const FailureModeId mode : component.data_loss_modes) watches.add_mode(mode);
 }
 
 bool members_can_lose_data(const CompiledGroup& group) {
   return std::ranges::any_of(group.members, [](const CompiledGroup::Member& member) {
-    return member.component != nullptr && !member.component->data_loss_modes.empty();
+    return member.component != nullptr &&
+           (!member.component->data_loss_modes.empty() ||
+            member.component->has_left_its_data != kNone<VariableId>);
   });
 }
 

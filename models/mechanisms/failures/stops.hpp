@@ -20,6 +20,7 @@ void watch_crashes(WatchList& watches, const CompiledComponent& component);
 /// True while a failure of the component, or of one of its domains, destroys its data.
 bool is_being_destroyed(const StateView& state, const std::vector<FailureModeId>& data_loss_modes);
 
+bool is_being_destroyed(const StateView& state, const CompiledComponent& component);
 void watch_data_loss(WatchList& watches, const CompiledComponent& component);
 /// True if a failure can destroy the data of a member.
 bool members_can_lose_data(const CompiledGroup& group);

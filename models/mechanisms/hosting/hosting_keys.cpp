@@ -109,6 +109,9 @@ Parameter runs_on_key() {
               "Whether the component can move to another host. If `false`, it waits for its own "
               "host to recover, as with a local volume.")
           .by_default("true", "like the pods of a Kubernetes Deployment"),
+      boolean("destroys_data",
+              "Whether a move to another host erases the component's data, as with a Kubernetes "
+              "`emptyDir`. Default: the data moves too, as on a network volume."),
       names("scheduler", {NameKind::group},
             "Name of the group that does the scheduling, such as a control plane. The component "
             "can move to another host only while this group is up.")

@@ -126,6 +126,8 @@ class HostedComponentScheduler final : public Reaction {
     }
     context.set(guest_.is_ready, 1);
     if (is_new) context.set(guest_.placement_state, kPlaced);
+    if (guest_.component->has_left_its_data != kNone<VariableId>)
+      context.set(guest_.component->has_left_its_data, 0);
     return true;
   }
 
@@ -399,8 +401,11 @@ void HostCluster::add_host_counters(ModelBuilder& model) {
 }
 
 void HostCluster::set_host_number(ReactionContext& context, std::size_t guest, int number) const {
-  if (const std::size_t old_host = host_of(context, guest); old_host != Placement::kUnplaced)
+  if (const std::size_t old_host = host_of(context, guest); old_host != Placement::kUnplaced) {
     context.set(host_slots_[old_host].guest_count, guest_count(context, old_host) - 1);
+    const VariableId has_left_its_data = guests[guest].component->has_left_its_data;
+    if (has_left_its_data != kNone<VariableId>) context.set(has_left_its_data, 1);
+  }
   if (number > 0) {
     const std::size_t host = slots_[guest].hosts[static_cast<std::size_t>(number - 1)];
     context.set(host_slots_[host].guest_count, guest_count(context, host) + 1);

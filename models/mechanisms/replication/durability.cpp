@@ -190,8 +190,8 @@ class DurabilityTracker final : public Reaction {
     MemberSet wiped = 0;
     for (std::size_t m = 0; m < member_count(); ++m) {
       const Member& member = config_.members[m];
-      const bool destroyed = log_state(context, m) == kLogCopying ||
-                             is_being_destroyed(context, member.component->data_loss_modes);
+      const bool destroyed =
+          log_state(context, m) == kLogCopying || is_being_destroyed(context, *member.component);
       if (!destroyed || (!has_data(context, m) && !context.is_pending(member.resync_timer)))
         continue;
       context.cancel(member.resync_timer);

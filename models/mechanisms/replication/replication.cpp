@@ -155,7 +155,7 @@ class Replication final : public Reaction, private ReplicationQueries {
   void apply_data_loss(ReactionContext& c) const {
     config_.backups.apply_destruction(c, c.variable(config_.any_member_has_data) == 0);
     for (const Member& member : config_.members) {
-      if (is_being_destroyed(c, member.component->data_loss_modes)) c.set(member.has_data, 0);
+      if (is_being_destroyed(c, *member.component)) c.set(member.has_data, 0);
     }
   }
 
