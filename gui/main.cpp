@@ -30,9 +30,10 @@ constexpr int kBadInputExitCode = 3;
 /// and returns its path. The window reads a file once to recognise it and once for each import.
 QString buffer_pipe(const QString& path) {
   const nines::TextFile input = nines::read_text_file(path.toStdString(), nines::kMaxImportBytes);
-  if (input.size_bytes > nines::kMaxImportBytes)
+  if (input.size_bytes > nines::kMaxImportBytes) {
     throw nines::Error<std::runtime_error>(
         nines::too_large_to_import_message(nines::kMaxImportBytes));
+  }
   const int descriptor = memfd_create("stdin", MFD_CLOEXEC);
   QFile file;
   if (!file.open(descriptor, QIODevice::WriteOnly) ||

@@ -18,6 +18,19 @@ set_source_files_properties(document/library.cpp PROPERTIES COMPILE_DEFINITIONS
 NINES_DATA_DIRECTORY=\"${CMAKE_INSTALL_FULL_DATAROOTDIR}/nines\"")
 
 # Topologies from the configuration files of other products.
+# The table of data stores takes its defaults from examples, which are therefore compiled in.
+file(READ importing/common/data_stores.cpp table)
+string(REGEX MATCHALL "example\\(\"[a-z0-9-]+" names "${table}")
+list(TRANSFORM names REPLACE ".*\"" "")
+list(REMOVE_DUPLICATES names)
+foreach(name ${names})
+  file(READ library/${name}.yaml text)
+  string(APPEND examples "    {\"${name}\", R\"yaml(${text})yaml\"},\n")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS library/${name}.yaml)
+endforeach()
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS importing/common/data_stores.cpp)
+configure_file(importing/common/nines_store_examples.hpp.in
+  ${PROJECT_BINARY_DIR}/generated/nines_store_examples.hpp @ONLY)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS importing/*.cpp)
 add_library(nines_import STATIC ${sources})
 target_link_libraries(nines_import PUBLIC nines_topologies PRIVATE nines_cold)

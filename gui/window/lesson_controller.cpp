@@ -31,9 +31,10 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
   connect(&panel_, &LessonPanel::step_started, &workspace.panels, &PanelLayout::resize_panels);
   connect(&panel_.exercise_box(), &ExerciseBox::window_action_requested, this,
           [this](const QString& name) {
-            if (name != "undo" && workspace_.design.scene.selected_names().isEmpty())
+            if (name != "undo" && workspace_.design.scene.selected_names().isEmpty()) {
               return QToolTip::showText(QCursor::pos(),
                                         tr("Select a component in the diagram first."), &panel_);
+            }
             Q_EMIT action_requested(name);
           });
   connect(&panel_, &LessonPanel::last_step_completed, this, [this] {

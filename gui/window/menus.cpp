@@ -74,9 +74,10 @@ void Menus::add_recent_files_menu(QMenu& parent, FileController& files) {
     menu.clear();
     const QStringList paths = files.recent_files();
     workspace_.start.set_recent_files(paths);
-    for (const QString& path : paths)
+    for (const QString& path : paths) {
       menu.addAction(QDir::toNativeSeparators(path), this,
                      [&files, path] { files.confirm_and_open(path); });
+    }
     menu.setEnabled(!menu.isEmpty());
   };
   connect(&files, &FileController::recent_files_changed, this, fill);

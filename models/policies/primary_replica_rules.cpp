@@ -477,7 +477,12 @@ bool primaries_vote_on_failover(const GroupSpec& s, std::size_t members) {
 void check_primary_replica(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
   check_active_role_keys(validator);
-  if (!validator.require_multiple_replicas()) return;
+  // `replicas: 1` often means one besides the primary, unless the file asks what one copy loses.
+  const bool counts_own_losses =
+      validator.group().can_lose_data() || (s.replication && s.replication->has_disk_lag());
+  if (!(counts_own_losses ? validator.require_component_members()
+                          : validator.require_multiple_replicas()))
+    return;
   if (s.replication && !s.replication->stream.mode.is_invalid()) {
     ReplicationStreamValidator(validator).check();
   }

@@ -209,11 +209,12 @@ void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const 
     member_config.holds_all_queued_writes = model.variable_tested_by(member.conditions.front());
     member_config.component = member.component;
     watch_data_loss(watches, *member.component);
-    if (group.replication_measures && group.members.size() > 1)
+    if (group.replication_measures && group.members.size() > 1) {
       member_config.missed_writes =
           add_write_counter(group.name + "/" + member.name() + "/missed", model);
+    }
     watches.add_signal(member_config.usable);
-    config.members.push_back(std::move(member_config));
+    config.members.push_back(member_config);
   }
   config.incoming_writes = group.queue_measures->inflow = inputs.write_sources;
   config.outgoing_writes = group.queue_measures->outflow = inputs.queue_consumer_writes;

@@ -257,7 +257,7 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs& inputs, const G
                                          Message("the rebuild of {} finishes", member.name()))};
     watch_data_loss(watches, *member.component);
     watches.signals.push_back(member.usable);
-    config.disks.push_back(std::move(disk));
+    config.disks.push_back(disk);
   }
   model.add_reaction(group.name + "#raid", std::make_unique<RaidArray>(std::move(config)),
                      std::move(watches));

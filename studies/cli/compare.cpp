@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/cli/compare_input.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
@@ -11,6 +12,7 @@
 #include "studies/report/format/output.hpp"
 #include "studies/report/study/pull_request.hpp"
 #include "studies/report/study/study_output.hpp"
+#include "studies/review/check_findings.hpp"
 #include "studies/run/compare.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -28,6 +30,7 @@ struct CompareOptions {
   bool print_markdown = false;
   bool is_strict = false;
   std::string regression_tolerance;  ///< value of `--check`; empty if not given
+  std::vector<std::string> accepted_findings;
   report::OutputOptions output;
 };
 
@@ -167,18 +170,43 @@ int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesi
   return kBadInput;
 }
 
+/// Adds the new single points of failure if there is a check, and drops the accepted findings.
+void settle_findings(const CompareOptions& options, LoadedDesigns& inputs) {
+  std::vector<std::string> unused = options.accepted_findings;
+  for (std::size_t i = 1; i < inputs.origins.size(); ++i) {
+    report::DesignOrigin& origin = inputs.origins[i];
+    if (!options.regression_tolerance.empty() &&
+        inputs.topologies[i]->input_hash != inputs.topologies[0]->input_hash)
+      append(origin.findings, find_new_spofs(*inputs.topologies[0], *inputs.topologies[i]));
+    std::erase_if(origin.findings, [&](const CheckFinding& finding) {
+      std::erase(unused, finding.name);
+      return contains(options.accepted_findings, finding.name) ||
+             contains(origin.accepted_findings, finding.name);
+    });
+  }
+  for (const std::string& name : unused)
+    report::print_stderr("warning: --accept {}: there is no such finding\n", name);
+}
+
+/// Prints what only `--strict` rejects, and returns the exit code.
+int report_doubts(const std::vector<std::string>& doubts, const CompareOptions& options) {
+  for (const std::string& message : doubts) {
+    report::print_stderr("{}{}{}\n", options.regression_tolerance.empty() ? "" : "--check: ",
+                         options.is_strict ? "" : "warning: ", message);
+  }
+  return options.is_strict && !doubts.empty() ? kCheckFailed : kSuccess;
+}
+
 int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, double tolerance,
                      const CompareOptions& options) {
   const std::vector<std::string> regressions =
       report::find_regressions(comparison, inputs.invalid_designs, inputs.origins, tolerance);
   for (const std::string& message : regressions) report::print_stderr("--check: {}\n", message);
-  if (regressions.empty()) {
-    const std::vector<std::string> doubts =
-        report::find_undecided_regressions(comparison, tolerance);
-    for (const std::string& message : doubts)
-      report::print_stderr("--check: {}{}\n", options.is_strict ? "" : "warning: ", message);
-    return options.is_strict && !doubts.empty() ? kCheckFailed : kSuccess;
-  }
+  std::vector<std::string> doubts = report::finding_sentences(inputs.origins);
+  if (regressions.empty())
+    append(doubts, report::find_undecided_regressions(comparison, tolerance));
+  const int code_of_doubts = report_doubts(doubts, options);
+  if (regressions.empty()) return code_of_doubts;
   for (const report::DesignOrigin& origin : inputs.origins) {
     const std::string causes =
         origin.difference ? report::because_of_sentence(*origin.difference) : "";
@@ -192,15 +220,16 @@ int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, 
 
 int execute_compare(const CompareOptions& options) {
   const std::optional<double> tolerance = parse_regression_tolerance(options);
-  const LoadedDesigns inputs = load_designs(options.input);
+  LoadedDesigns inputs = load_designs(options.input);
   if (inputs.designs.size() < 2 && !inputs.is_first_plan)
     return report_too_few_valid_designs(options, inputs);
   if (!check_prices_share_currency(inputs)) return kBadInput;
   warn_of_missing_services(inputs);
   Campaign campaign = make_campaign(options, *inputs.topologies[0]);
+  settle_findings(options, inputs);
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
     print_without_simulating(options, inputs, campaign);
-    return kSuccess;
+    return report_doubts(report::finding_sentences(inputs.origins), options);
   }
   const Comparison comparison = simulate_designs(options, inputs, campaign);
   if (comparison.designs.front().outcome.summary.runs == 0) {
@@ -210,7 +239,8 @@ int execute_compare(const CompareOptions& options) {
     return interrupted_exit_code();
   }
   report::write_output("-", format_comparison(options, inputs, comparison, campaign));
-  if (!tolerance || interrupted_exit_code() != 0) return interrupted_exit_code();
+  if (interrupted_exit_code() != 0) return interrupted_exit_code();
+  if (!tolerance) return report_doubts(report::finding_sentences(inputs.origins), options);
   return check_comparison(comparison, inputs, *tolerance, options);
 }
 
@@ -258,7 +288,12 @@ void add_compare_command(Command& program) {
                    "this margin, as in --check 25%. Default: 10%. Without --runs, simulates until "
                    "that is decided");
   add_strict_flag(command, options->is_strict,
-                  "the comparison stays undecided, or passes only through an ideal default");
+                  "the comparison stays undecided, passes only through an ideal default, or has "
+                  "a finding, such as a new single point of failure");
+  command
+      .add_option("--accept", options->accepted_findings,
+                  "Accept a finding of the check by its name, such as spof:web. Repeatable")
+      .one_value_per_occurrence();
   add_time_limit_option(command);
   command.set_action([options] { return execute_compare(*options); });
 }

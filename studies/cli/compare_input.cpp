@@ -88,8 +88,12 @@ std::vector<ComparedSide> load_several_arguments(const InputOptions& options) {
     throw report::UsageError("compare: standard input can be read only once");
   std::vector<UnloadedSide> sides;
   sides.reserve(options.files.size());
-  for (const std::string& file : options.files)
-    sides.push_back({file, read_input({{file}, options.import, options.what_if})});
+  ImportOptions import = options.import;
+  for (const std::string& file : options.files) {
+    sides.push_back({file, read_input({{file}, import, options.what_if})});
+    if (const auto* const baseline = std::get_if<ImportResult>(&sides.front().read))
+      import.earlier_addresses = baseline->address_variables;
+  }
   if (sides.size() == 2 && std::ranges::all_of(options.files, is_pipe_path)) {
     sides[0].name = "before";
     sides[1].name = "after";
@@ -174,6 +178,8 @@ report::DesignOrigin origin_of(const std::vector<ComparedSide>& sides, std::size
     origin.difference = report::compare_configurations(
         *baseline.imported, *baseline.loaded.topology, *design.imported, *design.loaded.topology);
   }
+  if (design.imported) origin.accepted_findings = design.imported->accepted_findings;
+  if (origin.difference) origin.findings = find_data_findings(*baseline.imported, *design.imported);
   return origin;
 }
 

@@ -21,6 +21,10 @@ constexpr double kLargeReviewCpuBudget_s = 90.0;
 constexpr double kWantedRunsOfLargeVariant = 96.0;
 constexpr double kBudgetShareOfSingleChanges = 0.7;
 constexpr double kShareOfRestPerCombination = 0.3;
+// Changes that protect data get a further share of the budget.
+constexpr double kBudgetShareOfDataChanges = 0.3;
+constexpr double kMinRunsOfDataChange = 64.0;
+constexpr double kMaxRunsOfDataChange = 4'000.0;
 
 /// Returns the changes that `change` follows, first to last. Ignores unknown ids and cycles.
 std::vector<CandidateChange> prerequisites_of(const CandidateChange& change,
@@ -53,7 +57,8 @@ class Reviewer {
  public:
   Reviewer(const ImportResult& imported, const ReviewOptions& options,
            const OnReviewProgress& on_progress)
-      : options_(options),
+      : imported_(imported),
+        options_(options),
         on_progress_(on_progress),
         runs_(imported, options, [this] { report_progress(); }) {
     for (const CandidateChange& change : imported.candidate_changes) {
@@ -73,7 +78,10 @@ class Reviewer {
       refine(runs_, {{VariantRuns::kOriginal, advised_variant_}}, RefinementGoal::totals,
              budget_s_);
     }
-    return make_review();
+    Review review = make_review();
+    if (review.is_complete) review.data_changes = measure_data_changes();
+    review.lost_writes = runs_.lost_writes(VariantRuns::kOriginal);
+    return review;
   }
 
  private:
@@ -109,6 +117,29 @@ class Reviewer {
     };
     if (std::ranges::none_of(pairs, is_worthwhile))
       refine(runs_, pairs, RefinementGoal::savings, budget_s_);
+  }
+
+  std::vector<ReviewedDataChange> measure_data_changes() {
+    std::vector<ReviewedDataChange> measured;
+    const auto share =
+        kBudgetShareOfDataChanges / static_cast<double>(imported_.data_changes.size());
+    for (const CandidateChange& change : imported_.data_changes) {
+      VariantRuns::ChangeIds before;
+      if (!change.follows.empty()) before.push_back(change.follows);
+      VariantRuns::ChangeIds after = before;
+      after.push_back(change.id);
+      const std::vector<VariantRuns::VariantId> ids = runs_.load({before, after});
+      run_pilot(runs_, {{ids[0], ids[1]}});
+      if (!runs_.is_measured(ids[0]) || !runs_.is_measured(ids[1])) continue;
+      const auto count = static_cast<std::uint64_t>(std::clamp(
+          share * budget_s_ / (runs_.cpu_per_run_s(ids[0]) + runs_.cpu_per_run_s(ids[1])),
+          kMinRunsOfDataChange, kMaxRunsOfDataChange));
+      runs_.extend({{ids[0], count}, {ids[1], count}});
+      measured.push_back({change, runs_.lost_writes(ids[0]).value_or(Estimate{}),
+                          runs_.lost_writes(ids[1]).value_or(Estimate{}),
+                          std::ranges::min(savings_of({ids[0], ids[1]}), {}, &Estimate::value)});
+    }
+    return measured;
   }
 
   /// Returns `ids`, then the candidate's prerequisites, then the candidate.
@@ -240,6 +271,7 @@ class Reviewer {
                   .simulated_years = runs_.runs(VariantRuns::kOriginal),
                   .is_complete = !runs_.is_interrupted()};
     review.options.interrupted = nullptr;
+
     std::vector<Estimate> failed_s;
     if (runs_.is_measured(VariantRuns::kOriginal)) {
       for (std::size_t entry = 0; entry < runs_.entry_names().size(); ++entry)
@@ -271,6 +303,7 @@ class Reviewer {
     on_progress_(budget_s_ > 0 ? std::min(1.0, runs_.total_cpu_s() / budget_s_) : 0.0);
   }
 
+  const ImportResult& imported_;
   const ReviewOptions& options_;
   const OnReviewProgress& on_progress_;
   VariantRuns runs_;

@@ -69,10 +69,20 @@ inline constexpr double kMinWorthwhileSaving_s = 60.0;
 inline constexpr double kWorthwhileShareOfOriginal = 0.05;
 inline constexpr double kWorthwhileShareOfRest = 0.2;
 
+/// The effect of a change that protects data. The figures come from the same runs.
+struct ReviewedDataChange {
+  CandidateChange change = {};
+  Estimate lost_writes_before = {};  ///< a year, in the scenario that the change follows, if any
+  Estimate lost_writes_after = {};
+  Estimate saved_s = {};  ///< of the entry that it helps least; negative if more requests fail
+};
+
 struct Review {
   std::vector<ReviewedEntry> entries = {};  ///< worst first; empty if stopped before any result
   /// Every candidate change: by verdict in the order above, then by saving.
   std::vector<ReviewedChange> changes = {};
+  std::optional<Estimate> lost_writes = {};  ///< a year; nullopt if no group counts them
+  std::vector<ReviewedDataChange> data_changes = {};
   ReviewOptions options = {};         ///< without `interrupted`
   std::uint64_t simulated_years = 0;  ///< of the files as they are
   bool is_complete = true;            ///< false if interrupted

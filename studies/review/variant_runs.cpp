@@ -201,6 +201,7 @@ void VariantRuns::update_estimates(Variant& variant) const {
       estimate(variant.topology->system(), campaign_, variant.summary, EstimateDetail::means);
   const double unseen_s =
       variant.unseen_outages.per_run_s(variant.summary.runs, campaign_.confidence);
+  variant.lost_writes = total_lost_writes(estimates);
   variant.failed_s.clear();
   for (const std::size_t service : variant.service_of_entry) {
     Estimate failed = failed_request_time_per_year_s(estimates.services[service]);

@@ -47,6 +47,7 @@ class VariantRuns {
   /// True if the variant has enough runs for the two estimates below.
   bool is_measured(VariantId id) const { return runs(id) >= 2; }
   Estimate failed_s(VariantId id, std::size_t entry) const { return variants_[id].failed_s[entry]; }
+  std::optional<Estimate> lost_writes(VariantId id) const { return variants_[id].lost_writes; }
   Estimate saved_s(VariantId before, VariantId after, std::size_t entry) const;
 
   /// CPU times are estimated from event counts, so they are the same on every machine.
@@ -63,6 +64,7 @@ class VariantRuns {
     RunsSummary summary = {};
     std::vector<std::vector<double>> failed_s_by_run = {};  ///< by entry, then by run
     std::vector<Estimate> failed_s = {};                    ///< by entry
+    std::optional<Estimate> lost_writes = {};
     UnseenOutageBound unseen_outages = {};
   };
   void load_variant(Variant& variant) const;

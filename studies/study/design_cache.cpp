@@ -37,7 +37,7 @@ LazilyCompiledTopologyPtr DesignCache::load_design(std::size_t design) const {
         fmt::format("it has no service '{}', unlike the other designs", missing);
     throw InvalidDesignError(verbatim(reason), fmt::format("{}: {}", name, reason));
   }
-  const LazilyCompiledTopologyPtr topology =
+  LazilyCompiledTopologyPtr topology =
       filter_topology_events(loaded.topology, study().event_selection);
   if (!study().uses_typical_values) return topology;
   return std::make_shared<const LazilyCompiledTopology>(

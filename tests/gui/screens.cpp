@@ -168,9 +168,8 @@ void WindowAppearance::apply_to(MainWindow& window) const {
     window.resize(size - QSize(0, kTitleBarHeight_px));
     QTest::qWait(1);
   }
-  if (text_size_changes)
-    window.appearance().set_text_size_percent(
-        text_scale_percent);  // fit the panels to the new size
+  // Fit the panels to the new size.
+  if (text_size_changes) window.appearance().set_text_size_percent(text_scale_percent);
   QTest::qWait(1);
 }
 

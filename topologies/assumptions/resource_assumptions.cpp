@@ -120,9 +120,10 @@ void find_ideal_hosting(AssumptionFinder& finder) {
   std::set<std::size_t> hosts;
   for (const TopologyComponent& component : topology.components) {
     const ComponentSpec& s = *component.spec;
-    if (s.runs_on && !s.runs_on->start.is_explicit())
+    if (s.runs_on && !s.runs_on->start.is_explicit()) {
       finder.add(kInstantStart, component, fmt::format("{}s", kTypicalStart_s)).typical_s =
           kTypicalStart_s;
+    }
     if (s.runs_on && *s.runs_on->moves && component.candidate_hosts.size() > 1)
       hosts.insert(component.candidate_hosts.begin(), component.candidate_hosts.end());
     if (!s.restart && !s.runs_on && component.has_network_role(NetworkRole::end_point) &&

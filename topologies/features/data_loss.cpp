@@ -105,9 +105,10 @@ void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
     if (group.shard && group.shard->index > 0) continue;
     const std::vector<BackupSpec> backups = group.spec.all_backups();
     for (std::size_t b = 0; b < backups.size(); ++b) {
-      if (backups[b].every && !(backups[b].every->mean() > 0))
+      if (backups[b].every && !(backups[b].every->mean() > 0)) {
         diagnostics.add_error(backups[b].every.value_span, "'every' must be greater than 0",
                               write_hint("1min"));
+      }
       if (group.backup_keepers[b] != ComponentOrGroupRef{true, g}) continue;
       diagnostics.add_error(backups[b].by.value_span,
                             Message("group '{}' cannot keep its own backup; expected one of its "

@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/policies/primary_replica.hpp"
+#include "topologies/features/data_loss.hpp"
 #include "topologies/features/group_facts.hpp"
 #include "topologies/features/hints.hpp"
 
@@ -143,9 +144,18 @@ void check_replicated_groups(const Topology& topology, const std::vector<GroupFa
   check_replication_streams(topology, diagnostics);
 }
 
-void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnostics) {
+void warn_about_missing_replica(const Topology& topology, const TopologyGroup& group,
+                                Diagnostics& diagnostics) {
+  const auto can_lose_data = [&](std::size_t c) {
+    const TopologyComponent& member = topology.components[c];
+    return member.spec->loses_data_in_a_move() || is_in_destructive_domain(topology, c) ||
+           std::ranges::any_of(member.failure_modes(),
+                               [](const FailureSpec& mode) { return mode.destroys_data.is(true); });
+  };
+  const bool counts_own_losses =
+      group.shard || std::ranges::any_of(group.component_members(), can_lose_data);
   if (!group.policy->uses_replication_streams || group.members.size() > 1 ||
-      !group.backup_keepers.empty())
+      !group.backup_keepers.empty() || counts_own_losses)
     return;
   diagnostics.add_warning(
       group.spec.members.value_span,

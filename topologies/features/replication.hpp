@@ -12,7 +12,8 @@ void resolve_replication_streams(Topology& topology, NameResolver& names);
 /// Validates replicated groups and replication streams.
 void check_replicated_groups(const Topology& topology, const std::vector<GroupFacts>& facts,
                              Diagnostics& diagnostics);
-void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnostics);
+void warn_about_missing_replica(const Topology& topology, const TopologyGroup& group,
+                                Diagnostics& diagnostics);
 void warn_about_unpromoted_replicas(const Topology& topology, Diagnostics& diagnostics);
 /// Attaches each stream to the member that it feeds. `wired_component` compiles a component.
 void attach_replication_streams(

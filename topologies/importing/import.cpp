@@ -56,9 +56,10 @@ std::vector<Message> describe_skipped_files(const std::vector<ConfigFile>& files
   }
   std::vector<Message> items;
   items.reserve(names_by_format.size());
-  for (const auto& [format, names] : names_by_format)
+  for (const auto& [format, names] : names_by_format) {
     items.push_back(
         Message("{} ({})", short_name_list(names), format_name(format)).in_context("not read"));
+  }
   return items;
 }
 

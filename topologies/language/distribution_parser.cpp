@@ -206,9 +206,10 @@ class DistributionParser {
     Message accepted;
     for (const auto& set : key_sets) {
       Message keys;
-      for (const std::string_view key : set)
+      for (const std::string_view key : set) {
         keys =
             keys.empty() ? verbatim(key) : Message("{} and {}", keys, key).in_context("arguments");
+      }
       accepted = accepted.empty() ? keys : Message("{}, or {}", accepted, keys);
     }
     fail(call.begin, call.length, Message("'{}' takes {}", current_distribution_name_, accepted),

@@ -21,6 +21,55 @@ Json reviewed_entry_json(const ReviewedEntry& entry) {
   return json;
 }
 
+Json locations_json(const CandidateChange& change) {
+  Json places = Json::array();
+  for (const ConfigLocation& location : change.locations) {
+    Json place = {{"name", location.name}};
+    if (!location.path.empty()) place["path"] = location.path;
+    if (location.line > 0) place["line"] = location.line;
+    places.push_back(std::move(place));
+  }
+  return places;
+}
+
+Json data_change_json(const ReviewedDataChange& reviewed) {
+  const CandidateChange& change = reviewed.change;
+  return {{"id", change.id},
+          {"title", change.title.english()},
+          {"finding", change.finding.english()},
+          {"write", change.edit.english()},
+          {"locations", locations_json(change)},
+          {"lost_writes_before_per_year", estimate_json(reviewed.lost_writes_before)},
+          {"lost_writes_after_per_year", estimate_json(reviewed.lost_writes_after)},
+          {"saves_per_year_s", estimate_json(reviewed.saved_s)}};
+}
+
+Json location_schema() {
+  return object_schema_of(
+      {{"name",
+        with_description(kStringType, "Name of the object, or address of the Terraform resource")}},
+      {{"path", with_description(kStringType, "The file")},
+       {"line", with_description(kUnsignedType, "Line in the file")}});
+}
+
+Json data_change_schema(const Json& estimate) {
+  const auto text = [](const char* help) { return with_description(kStringType, help); };
+  return object_schema_of(
+      {{"id", text("Identifies the change")},
+       {"title", text("The change, in a few words")},
+       {"finding", text("What is wrong now")},
+       {"write", text("What to write in the files")},
+       {"locations",
+        with_description(array_schema_of(location_schema()), "Where to make the change")},
+       {"lost_writes_before_per_year",
+        with_description(
+            estimate,
+            "Without the change; for a backup, if all copies are erased once in 20 years")},
+       {"lost_writes_after_per_year", with_description(estimate, "The same with the change")},
+       {"saves_per_year_s",
+        with_description(estimate, "Failed requests of the entry that gains least")}});
+}
+
 Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) {
   const CandidateChange& change = reviewed.change;
   Json json = {{"id", change.id},
@@ -36,13 +85,7 @@ Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) 
     json["follows"] = change.follows;
     json["includes_prerequisites"] = reviewed.includes_prerequisites;
   }
-  json["locations"] = Json::array();
-  for (const ConfigLocation& location : change.locations) {
-    Json place = {{"name", location.name}};
-    if (!location.path.empty()) place["path"] = location.path;
-    if (location.line > 0) place["line"] = location.line;
-    json["locations"].push_back(std::move(place));
-  }
+  json["locations"] = locations_json(change);
   if (!reviewed.saved_s.empty()) json["entry"] = review.entries[reviewed.main_entry].name;
   json["saves_per_year_s"] = Json::object();
   for (std::size_t entry = 0; entry < reviewed.saved_s.size(); ++entry)
@@ -53,9 +96,7 @@ Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) 
 
 Json reviewed_change_schema(const Json& estimate) {
   const auto text = [](const char* help) { return with_description(kStringType, help); };
-  const Json location = object_schema_of(
-      {{"name", text("Name of the object, or address of the Terraform resource")}},
-      {{"path", text("The file")}, {"line", with_description(kUnsignedType, "Line in the file")}});
+
   const Json verdict = with_description(
       {{"enum", std::vector<std::string>(kChangeVerdictNames.begin(), kChangeVerdictNames.end())}},
       "advised: worth making. over_limit: five others save more. overlaps: adds little to the "
@@ -67,7 +108,8 @@ Json reviewed_change_schema(const Json& estimate) {
        {"title", text("The change, in a few words")},
        {"finding", text("What is wrong now")},
        {"write", text("What to write in the files")},
-       {"locations", with_description(array_schema_of(location), "Where to make the change")},
+       {"locations",
+        with_description(array_schema_of(location_schema()), "Where to make the change")},
        {"saves_per_year_s",
         with_description(map_schema_of(estimate),
                          "By entry: what the change saves if made alone, or on top of the change "
@@ -98,6 +140,10 @@ std::string review_json(const Review& review, const ImportResult& imported,
   json["changes"] = Json::array();
   for (const ReviewedChange& change : review.changes)
     json["changes"].push_back(reviewed_change_json(change, review));
+  if (review.lost_writes) json["lost_writes_per_year"] = estimate_json(*review.lost_writes);
+  json["data_changes"] = Json::array();
+  for (const ReviewedDataChange& change : review.data_changes)
+    json["data_changes"].push_back(data_change_json(change));
   json["remains"] = Json::array();
   for (const Message& risk : imported.remaining_risks) json["remains"].push_back(risk.english());
   return json.dump(2) + "\n";
@@ -124,8 +170,12 @@ std::string review_output_schema() {
                                    "Weak points for which there is no simple change")}};
   return schema_document_text(
       "result of nines review",
-      command_output_schema("review", required,
-                            {{"stopped_by", {{"enum", {"time", "interrupt"}}}}}));
+      command_output_schema(
+          "review", required,
+          {{"stopped_by", {{"enum", {"time", "interrupt"}}}},
+           {"lost_writes_per_year", with_description(estimate, "With the files as they are")},
+           {"data_changes", with_description(array_schema_of(data_change_schema(estimate)),
+                                             "Changes that reduce lost writes")}}));
 }
 
 }  // namespace nines::report

@@ -55,6 +55,12 @@ class ReviewWriter {
     if (review_.entries.empty()) return text;
     for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
       text.advice.push_back(advice(*change));
+    if (review_.lost_writes) {
+      text.notes.push_back(
+          {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes))});
+    }
+    for (const ReviewedDataChange& change : review_.data_changes)
+      text.notes.push_back({i18n_("Data"), data_advice(change)});
     add_notes_on_other_changes(text.notes);
     for (const Message& risk : imported_.remaining_risks)
       text.notes.push_back({i18n_("Remains"), i18n_(risk)});
@@ -186,6 +192,24 @@ class ReviewWriter {
     add(i18n_("rests on"), basis(change));
     add(i18n_("not counted"), i18n_(change.not_counted));
     return advice;
+  }
+
+  static std::string writes(const Estimate& lost) {
+    return format_two_significant_digits(lost.value);
+  }
+
+  std::string data_advice(const ReviewedDataChange& reviewed) const {
+    const CandidateChange& change = reviewed.change;
+    const Estimate& saved_s = reviewed.saved_s;
+    std::string text =
+        i18n_("{}: {}. With {}, {} writes a year are lost, not {}", where(change.locations),
+              i18n_(change.finding), i18n_(change.title), writes(reviewed.lost_writes_after),
+              writes(reviewed.lost_writes_before));
+    text += saved_s.high < 0 ? i18n_(", and requests fail for {} more", minutes(-saved_s.value))
+                             : i18n_(", and no more requests fail measurably");
+    text += i18n_(". Write {}. Rests on {}", i18n_(change.edit), basis(change));
+    if (!change.not_counted.empty()) text += i18n_(". Not counted: {}", i18n_(change.not_counted));
+    return text;
   }
 
   std::string basis(const CandidateChange& change) const {

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/schema_builders.hpp"
@@ -239,8 +240,23 @@ std::string same_topology_markdown(const DesignOrigins& origins) {
                        escape_markdown(same_topology_sentence(origins.front(), origin)),
                        config_difference_markdown(*origin.difference));
   }
+  for (const std::string& sentence : shortened_list(finding_sentences(origins), kMaxListedChanges))
+    out += fmt::format("**Needs a decision**: {}\n\n", escape_markdown(sentence));
   out.pop_back();  // the last blank line
   return out;
+}
+
+std::vector<std::string> finding_sentences(const DesignOrigins& origins) {
+  std::vector<std::string> sentences;
+  for (const DesignOrigin& origin : origins) {
+    for (const CheckFinding& finding : origin.findings) {
+      sentences.push_back(fmt::format(
+          "{}{}; if that is intended, add {}",
+          origins.size() > 2 ? fmt::format("in {}, ", markdown_code_span(origin.name)) : "",
+          finding.text, markdown_code_span("--accept " + shell_quote(finding.name))));
+    }
+  }
+  return sentences;
 }
 
 std::string because_of_sentence(const ConfigDifference& difference) {
@@ -313,7 +329,11 @@ void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
   auto origin = origins.begin();
   for (Json& design : designs.elements()) {
     if (design.contains("problem") || origin == origins.end()) continue;
-    const auto& [name, summary, difference] = *origin++;
+    const auto& [name, summary, difference, findings, accepted] = *origin++;
+    for (const CheckFinding& finding : findings) {
+      if (!design.contains("findings")) design["findings"] = Json::array();
+      design["findings"].push_back({{"name", finding.name}, {"text", finding.text}});
+    }
     if (summary) design["import"] = import_summary_json(*summary);
     if (!difference) continue;
     design["same_topology"] = difference->has_same_topology;
@@ -334,16 +354,22 @@ Json design_origin_schemas() {
       {{"key", with_description(kStringType, "The setting that changed")},
        {"before", with_description(nullable(kStringType), "Its old value; null if not set")},
        {"after", with_description(nullable(kStringType), "Its new value; null if not set")}});
-  return {{"import", import_summary_schema()},
-          {"same_topology",
-           with_description(kBooleanType,
-                            "Whether the import gives the same topology as the first design. If "
-                            "all do, nothing is simulated")},
-          {"changes", with_description(array_schema_of(change),
-                                       "Settings and objects that differ from the first design")},
-          {"dropped", with_description(array_schema_of(kStringType),
-                                       "What requests needed in the first design and no longer "
-                                       "reach; this fails --check")}};
+  const Json finding =
+      object_schema_of({{"name", with_description(kStringType, "The value for --accept")},
+                        {"text", with_description(kStringType, "What changed")}});
+  return {
+      {"import", import_summary_schema()},
+      {"findings", with_description(array_schema_of(finding),
+                                    "Changes that fail --check --strict until they are accepted")},
+      {"same_topology",
+       with_description(kBooleanType,
+                        "Whether the import gives the same topology as the first design. If "
+                        "all do, nothing is simulated")},
+      {"changes", with_description(array_schema_of(change),
+                                   "Settings and objects that differ from the first design")},
+      {"dropped", with_description(array_schema_of(kStringType),
+                                   "What requests needed in the first design and no longer "
+                                   "reach; this fails --check")}};
 }
 
 }  // namespace nines::report

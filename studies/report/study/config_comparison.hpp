@@ -11,6 +11,7 @@
 #include "studies/run/compare.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/importing/config_changes.hpp"
+#include "topologies/importing/data_findings.hpp"
 
 namespace nines::report {
 
@@ -35,6 +36,8 @@ struct DesignOrigin {
   std::string name = {};
   std::optional<ImportSummary> summary = {};        ///< nullopt if the design is a topology
   std::optional<ConfigDifference> difference = {};  ///< nullopt for the baseline
+  std::vector<CheckFinding> findings = {};          ///< without the accepted ones
+  std::vector<std::string> accepted_findings = {};
 };
 /// Parallel to `Comparison::designs`.
 using DesignOrigins = std::vector<DesignOrigin>;
@@ -47,6 +50,9 @@ bool have_same_topology(const DesignOrigins& origins);
 /// Returns the result for such designs: one line, and more only for what was not simulated.
 std::string same_topology_text(const DesignOrigins& origins);
 std::string same_topology_markdown(const DesignOrigins& origins);
+
+/// Returns a sentence for each finding, with the way to accept it.
+std::vector<std::string> finding_sentences(const DesignOrigins& origins);
 
 /// Returns "Because of: …" on one line, or "" if no simulated setting differs.
 std::string because_of_sentence(const ConfigDifference& difference);

@@ -166,16 +166,18 @@ std::string comparison_markdown(const Comparison& comparison,
   }
   const std::vector<std::string> regressions =
       find_regressions(comparison, skipped, origins, tolerance.value_or(kNever));
-  const std::vector<std::string> sentences =
-      regressions.empty() && tolerance ? find_undecided_regressions(comparison, *tolerance)
-                                       : regressions;
+  std::vector<std::string> sentences = regressions.empty() && tolerance
+                                           ? find_undecided_regressions(comparison, *tolerance)
+                                           : regressions;
+  for (const std::string& finding : finding_sentences(origins))
+    sentences.push_back(escape_markdown(finding));
   if (tolerance && sentences.empty()) {
     out += fmt::format(
         "**Check passed**: no statistically significant regression of more than {:.4g} %.\n\n",
         100.0 * *tolerance);
   } else if (tolerance) {
     out += fmt::format("**Check {}** (allowed: {:.4g} % worse):\n\n",
-                       regressions.empty() ? "undecided" : "failed", 100.0 * *tolerance);
+                       regressions.empty() ? "needs a decision" : "failed", 100.0 * *tolerance);
   }
   for (const std::string& sentence : first_n(sentences, kMaxCommentRows))
     out += "- " + sentence + "\n";

@@ -184,7 +184,7 @@ AssumptionList notable_assumptions(const Estimates& estimates, double required_s
 std::string assumed_text(const Localiser& i18n, const Estimates& estimates, double required_share) {
   const AssumptionList notable = notable_assumptions(estimates, required_share);
   if (notable.empty()) return {};
-  const std::string claims = claims_text(i18n, notable);
+  std::string claims = claims_text(i18n, notable);
   const std::string figures = join(grown_figures_text(i18n, estimates), "; ");
   if (figures.empty()) return claims;
   const Assumption& first = *notable.front();

@@ -101,7 +101,7 @@ std::vector<CauseShare> with_minor_shares(std::vector<CauseShare> listed,
 /// Returns the label of a category such as maintenance, human error or load; "" for a failure mode.
 std::string cause_category_label(const SummaryContext& context, const ServiceEstimates& service,
                                  const CauseCategory& category) {
-  const std::string label = built_in_category_text(context.i18n, category);
+  std::string label = built_in_category_text(context.i18n, category);
   const BuiltInCategory kind = built_in_category(category);
   // The reader of an import did not write its maintenance, and needs to be told which it is.
   const std::vector<PlannedWork>& work = context.report.topology.planned_work;

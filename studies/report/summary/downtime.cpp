@@ -178,9 +178,10 @@ void label_with_service_name(const Localiser& i18n, const std::string& name, Sum
   std::string previous_label;
   for (SummaryLine& line : lines) {
     const bool continues = std::exchange(previous_label, line.label) == line.label;
-    if (!line.label.empty())
+    if (!line.label.empty()) {
       line.text =
           line.label + (continues ? i18n.in_context("between clauses")(" ") : ": ") + line.text;
+    }
     line.label = name;
   }
 }

@@ -32,7 +32,9 @@ TEST(ImportedDeployment, OfOnePodWithoutProbesFailsRequestsAsTheClosedFormSays) 
     return mean_repair_s * (1 - std::exp(-350 / mean_repair_s)) + 20;
   };
   const double nodes_and_zones_s = lost_s(600) / 6.4 + lost_s(3 * 3600) / 4;
-  expect_agrees(failed_s_per_year(App{.name = "web", .probes = ""}.yaml(), 2000),
+  const std::string nodes =
+      node("w1", in_zone("a")) + node("w2", in_zone("b")) + node("w3", in_zone("c"));
+  expect_agrees(failed_s_per_year(nodes + App{.name = "web", .probes = ""}.yaml(), 2000),
                 crashes_s + hangs_s + upgrades_s + nodes_and_zones_s, "one pod");
 }
 
@@ -55,7 +57,11 @@ TEST(ImportedDeployment, FailsAsManyRequestsOnWhicheverNodesItsPodsStart) {
 TEST(ImportedDeployment, WithRequiredAntiAffinityNeverSharesANodeAndWaitsForItsOwn) {
   const App app{
       .name = "web", .replicas = 3, .pod = required_term("podAntiAffinity", "app: web", kByNode)};
-  const auto system = compile(topology_from_yaml(import_manifests(app.yaml()).topology_yaml));
+  // Listed nodes have no spares.
+  const std::string nodes =
+      node("w1", in_zone("a")) + node("w2", in_zone("b")) + node("w3", in_zone("c"));
+  const auto system =
+      compile(topology_from_yaml(import_manifests(nodes + app.yaml()).topology_yaml));
   constexpr double kFirstUpgrade_s = 14 * 24 * kHour_s;
   EXPECT_EQ(
       hosts_at(*system, {0, kFirstUpgrade_s + 300, kFirstUpgrade_s + 900, kFirstUpgrade_s + 2000}),

@@ -115,9 +115,10 @@ bool enter_typical_values(EditableYamlText& edit, const std::vector<std::string>
   for (const Assumption& assumption : find_assumptions(parse_topology(edit))) {
     if (!assumption.has_typical_values() || !contains(idealisations, assumption.idealisation->name))
       continue;
-    for (const OmittedKey& key : assumption.keys)
+    for (const OmittedKey& key : assumption.keys) {
       entries_by_change[{{key.path.begin() + 2, key.path.end()}, key.typical}].push_back(
           key.path[1]);
+    }
   }
   return std::ranges::all_of(entries_by_change, [&](const auto& item) {
     const KeyPath& keys = item.first.first;

@@ -22,7 +22,7 @@ struct ConfigEdit {
 template <class Config, class ToYaml>
 void offer_edits(Config config, std::vector<ConfigEdit<Config>> edits, ToYaml to_yaml,
                  ImportResult& result) {
-  for (const ConfigEdit<Config>& edit : edits) result.candidate_changes.push_back(edit.change);
+  for (const ConfigEdit<Config>& edit : edits) offer_change(edit.change, result);
   result.topology_yaml_with = [config = std::move(config), edits = std::move(edits),
                                to_yaml](const std::vector<std::string>& ids) {
     Config edited = config;

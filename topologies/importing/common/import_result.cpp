@@ -4,6 +4,11 @@
 
 namespace nines {
 
+void offer_change(const CandidateChange& change, ImportResult& result) {
+  if (change.id == kDeletionScenario) return;
+  (change.protects_data ? result.data_changes : result.candidate_changes).push_back(change);
+}
+
 std::string format_diagnostics(const ImportResult& result) {
   const std::vector<ImportDiagnostic>& diagnostics = result.diagnostics;
   if (diagnostics.empty()) return {};

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <functional>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +18,13 @@ namespace nines {
 /// The state of a Terraform plan to import: before or after the plan is applied.
 enum class PlanSide : unsigned char { after, before };
 
+/// A variable through which a workload finds a Service.
+struct AddressVariable {
+  std::string workload = {};
+  std::string variable = {};
+  std::string service = {};
+};
+
 /// Answers to what the files do not say. An importer lists those that it used in its result.
 struct ImportOptions {
   int node_count = 0;                     ///< `--nodes`; 0 if not given
@@ -24,6 +33,8 @@ struct ImportOptions {
   /// `--without`: dependencies that requests do not need. Other names are ignored here.
   std::vector<std::string> optional_dependencies = {};
   PlanSide plan_side = PlanSide::after;
+  /// From an earlier version of the files. They still hold if the variable is now in a Secret.
+  std::vector<AddressVariable> earlier_addresses = {};
 };
 
 struct ImportDiagnostic : Diagnostic {
@@ -57,6 +68,7 @@ struct CandidateChange {
   Message not_counted = {};  ///< a cost of the change that the model leaves out; may be empty
   /// The `id` of a change that this one builds on, as a third replica does on a second; or empty.
   std::string follows = {};
+  bool protects_data = false;  ///< it belongs in `ImportResult::data_changes`
 };
 
 /// A setting that affects availability. `nines compare` names the settings that differ.
@@ -67,14 +79,45 @@ struct ConfigSetting {
   bool is_simulated = true;  ///< false if the object is left out of the topology
 };
 
+/// A reason for `compare --check --strict` to fail, until the user accepts it by name.
+struct CheckFinding {
+  std::string name;  ///< "backups:db"
+  std::string text;
+  bool operator==(const CheckFinding&) const = default;
+};
+
+/// Something that holds data, whether it is simulated or not.
+struct StoredData {
+  struct Setting {
+    std::string value = {};
+    bool is_simulated = false;  ///< the results show its effect
+  };
+  std::string name = {};
+  std::string object = {};  ///< as in `ConfigSetting`
+  bool is_cache = false;
+  int backup_days = 0;  ///< how long its backups are kept; 1 if that is unknown
+  bool has_deletion_protection = false;
+  bool is_replaced = false;  ///< by a Terraform plan
+  bool is_replication_simulated = false;
+  std::set<std::string> volumes = {};  ///< what identifies each; empty: the data does not persist
+  std::map<std::string, Setting> settings = {};  ///< of its replicas and its replication
+};
+
 struct ImportResult {
   std::vector<SourceText> sources = {};            ///< the files, to which the diagnostics refer
   std::string topology_yaml = {};                  ///< with comments; empty if there are errors
   std::vector<ImportDiagnostic> diagnostics = {};  ///< errors, or warnings if the import succeeded
   ImportSummary summary = {};
   std::vector<ConfigSetting> settings = {};
+  std::vector<StoredData> stored_data = {};
+  std::vector<std::string> backup_jobs = {};  ///< names of active CronJobs and the like
+  std::vector<CheckFinding> hazards = {};     ///< not simulated; a finding if the baseline lacks it
+  std::vector<std::string> accepted_findings = {};
+  std::vector<AddressVariable> address_variables = {};
 
   std::vector<CandidateChange> candidate_changes = {};
+  /// Changes that reduce lost writes. One may follow the id of a scenario, such as a deletion.
+  std::vector<CandidateChange> data_changes = {};
   /// Returns the topology that the files would give after the changes with these ids. Components
   /// and services keep their names, so that both topologies get the same random failures.
   std::function<std::string(const std::vector<std::string>& ids)> topology_yaml_with = {};
@@ -85,6 +128,12 @@ struct ImportResult {
   std::vector<std::string> removed_dependencies = {};
   bool has_before_and_after = false;  ///< a Terraform plan that changes existing resources
 };
+
+/// The id of the scenario in which all copies of the data are erased now and then.
+inline constexpr const char* kDeletionScenario = "deletion";
+
+/// Adds `change` to the list of `result` in which it belongs, unless it is a scenario.
+void offer_change(const CandidateChange& change, ImportResult& result);
 
 /// Formats the diagnostics for standard error.
 std::string format_diagnostics(const ImportResult& result);

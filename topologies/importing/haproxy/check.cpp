@@ -36,6 +36,9 @@ std::string request_path(const ConfigLine& line, std::size_t first_token) {
   for (std::size_t i = first_token; i < line.size(); ++i) {
     const std::string& token = line[i].text;
     if (const std::size_t slash = token.find('/'); slash == 0) return token;
+    // "OPTIONS/replica", without a blank, is common with Patroni, which reads it as two words.
+    if (token.starts_with("OPTIONS/") || token.starts_with("GET/") || token.starts_with("HEAD/"))
+      return token.substr(token.find('/'));
     if (token.rfind("http://", 0) == 0 || token.rfind("https://", 0) == 0) {
       const std::size_t path = token.find('/', token.find("//") + 2);
       return path == std::string::npos ? "/" : token.substr(path);

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/lists.hpp"
+#include "topologies/importing/common/data_stores.hpp"
 #include "topologies/importing/haproxy/backend.hpp"
 #include "topologies/importing/haproxy/machines.hpp"
 #include "topologies/language/unit_spelling.hpp"
@@ -21,28 +22,27 @@ using RolePassingCheck = HaproxyHealthCheck::RolePassingCheck;
 /// Default failover settings of a database cluster. A haproxy.cfg does not describe the election.
 struct DatabaseFailoverDefaults {
   const char* product_name;
-  const char* replication_yaml;
-  const char* failure_detection_yaml;
+  std::string replication_yaml;
+  std::string failure_detection_yaml;
   double promotion_s;
 };
-// Patroni and Sentinel: from the library topologies postgresql-patroni and redis-sentinel, which
-// cite their sources. MongoDB 8.0, "Replica set configuration": 2 s heartbeats, 10 s timeout.
-constexpr DatabaseFailoverDefaults kPatroniDefaults{
-    "Patroni", "{lag: 100ms}", "{heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}", 2.0};
-constexpr DatabaseFailoverDefaults kSentinelDefaults{
-    "Sentinel", "{lag: 10ms}", "{heartbeat: {interval: 1s, misses: 31, process_ends: 30s}}", 1.2};
-constexpr DatabaseFailoverDefaults kMongoDefaults{"MongoDB", "{lag: 100ms}",
-                                                  "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
+DatabaseFailoverDefaults defaults_of_store(const char* name, const char* key, double promotion_s) {
+  const GroupSettings group = group_of_store(find_data_store(key), {.members = 3});
+  return {name, format_flow_map({{"lag", group.value("replication.lag")}}),
+          format_flow_map(group.nested("detection")), promotion_s};
+}
 
-const DatabaseFailoverDefaults& election_defaults_for(const EffectiveHealthCheck& effective) {
+DatabaseFailoverDefaults election_defaults_for(const EffectiveHealthCheck& effective) {
   using CheckedSoftware = HaproxyHealthCheck::CheckedSoftware;
   const CheckedSoftware checked_product = effective.check->guess_software();
   const CheckedSoftware product = checked_product != CheckedSoftware::unknown
                                       ? checked_product
                                       : effective.section->guess_software();
-  return product == CheckedSoftware::redis     ? kSentinelDefaults
-         : product == CheckedSoftware::mongodb ? kMongoDefaults
-                                               : kPatroniDefaults;
+  // MongoDB 8.0, "Replica set configuration": 2 s heartbeats, 10 s timeout.
+  if (product == CheckedSoftware::mongodb)
+    return {"MongoDB", "{lag: 100ms}", "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
+  return product == CheckedSoftware::redis ? defaults_of_store("Sentinel", "redis-sentinel", 1.2)
+                                           : defaults_of_store("Patroni", "patroni", 2.0);
 }
 
 /// Detects a Galera cluster, which replicates each write to all members and so loses none in a
@@ -323,7 +323,7 @@ class HaproxyDraftBuilder {
   /// Configures a cluster that elects its own primary, which HAProxy finds by health checks.
   void configure_elected_primary(const HaproxyProxySection& section,
                                  const EffectiveHealthCheck& effective, DraftGroup& group) {
-    const DatabaseFailoverDefaults& election = election_defaults_for(effective);
+    const DatabaseFailoverDefaults election = election_defaults_for(effective);
     imported_.assumes_failover_times = true;
     group.comment = fmt::format(
         "only the primary passes the health check; failover uses the defaults of {} (assumed)",

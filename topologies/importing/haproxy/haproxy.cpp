@@ -38,9 +38,10 @@ bool is_quotable_line(const SourceText& source, SourceSpan span) {
 ImportDiagnostic placeholder_error(const SourceText& source, std::size_t file, SourceSpan span) {
   ImportDiagnostic error{{span, "the file is an unrendered template", ""}, file};
   error.quotes_line = is_quotable_line(source, span);
-  if (error.quotes_line)
+  if (error.quotes_line) {
     error.message = Message("the file is an unrendered template: found the placeholder '{}'",
                             source.text_at(span));
+  }
   return error;
 }
 

@@ -70,6 +70,19 @@ void shorten_toleration(Cluster& cluster, std::size_t w) {
                      {{kUnreachableTaint, "", "NoExecute"}, true, kShortTolerationS});
 }
 
+void add_volume(Cluster& cluster, std::size_t w) {
+  cluster.workloads[w].has_persistent_volume = true;
+}
+
+void make_synchronous(Cluster& cluster, std::size_t w) {
+  Workload& workload = cluster.workloads[w];
+  workload.store_settings.read(workload.store->synchronous, split_list(workload.store->settings));
+}
+
+void risk_deletion(Cluster& cluster, std::size_t w) { cluster.workloads[w].risks_deletion = true; }
+
+void add_backups(Cluster& cluster, std::size_t w) { cluster.workloads[w].has_backups = true; }
+
 Message guess_about_hangs() {
   return Message("a guess: a pod hangs every 90 days, and an operator restarts it after 30 min");
 }
@@ -89,16 +102,16 @@ class ClusterEditFinder {
   ClusterEditFinder(const SystemModel& model, const std::vector<SourceText>& sources)
       : model_(model), sources_(sources), names_(qualified_workload_names(*model.cluster)) {
     for (const PodGroup& group : model.paths.groups) {
-      std::set<std::size_t>& kind = model.product_of(group) != ClusterProduct::none ? clustered_
-                                    : model.pod_count(group.workloads) > 1          ? balanced_
-                                                                                    : alone_;
+      std::set<std::size_t>& kind = model.store_of(group) != nullptr       ? clustered_
+                                    : model.pod_count(group.workloads) > 1 ? balanced_
+                                                                           : alone_;
       kind.insert(group.workloads.begin(), group.workloads.end());
     }
     for (const DisruptionBudget& budget : model.cluster->budgets)
       with_budget_.insert(budget.workloads.begin(), budget.workloads.end());
   }
 
-  std::vector<ClusterEdit> find() && {
+  std::vector<ClusterEdit> find(bool has_backup_jobs) && {
     find_tcp_probes();
     find_missing_liveness_probes();
     find_missing_readiness_probes();
@@ -107,6 +120,9 @@ class ClusterEditFinder {
     find_missing_zone_spread();
     find_third_replicas(single_pods);
     find_long_tolerations();
+    find_missing_volumes();
+    find_asynchronous_stores();
+    if (!has_backup_jobs) find_missing_backups();
     return std::move(edits_);
   }
 
@@ -350,6 +366,60 @@ class ClusterEditFinder {
          .not_counted = Message("evictions during a short network outage")});
   }
 
+  void find_missing_volumes() {
+    const WorkloadSet workloads =
+        select([&](std::size_t w, const Workload&) { return model_.data_losses.contains(w); });
+    add(workloads, add_volume,
+        {.id = "persistent-volume",
+         .title = Message("a persistent volume"),
+         .finding = finding(workloads, Message("no persistent volume, so a move erases the data")),
+         .edit = Message("a volume claim for the data, as in `volumeClaimTemplates`"),
+         .rests_on = assumption_about_drains(),
+         .protects_data = true});
+  }
+
+  void find_asynchronous_stores() {
+    for (const PodGroup& group : model_.paths.groups) {
+      const DataStore* const store = model_.store_of(group);
+      if (store == nullptr) continue;
+      StoreInstallation installation = model_.installation_of(group);
+      const GroupSettings now = group_of_store(store, installation);
+      installation.settings.read(store->synchronous, split_list(store->settings));
+      const bool has_one_copy_on_ack = !now.value("replication.lag").empty() ||
+                                       installation.settings.is_on("min_insync_replicas");
+      if (!has_one_copy_on_ack || !now.value("replication.min_replicas").empty() ||
+          group_of_store(store, installation).nested() == now.nested())
+        continue;
+      const WorkloadSet main{group.workloads.front()};
+      add(group.workloads, make_synchronous,
+          {.id = "synchronous-replication:" + names_[main.front()],
+           .title = Message("synchronous replication"),
+           .finding =
+               finding(main, Message("writes that are acknowledged before a replica has them")),
+           .edit = Message("`{}`", store->synchronous),
+           .rests_on = guess_about_crashes(),
+           .not_counted = Message("the time that each write waits for a replica"),
+           .protects_data = true});
+    }
+  }
+
+  void find_missing_backups() {
+    const WorkloadSet workloads = select([&](std::size_t w, const Workload& workload) {
+      return (alone_.contains(w) || clustered_.contains(w)) && runs_data_store(workload) &&
+             workload.has_persistent_volume && !workload.has_backups && !is_cache(workload) &&
+             !runs_queue(workload);
+    });
+    add(workloads, risk_deletion, {.id = kDeletionScenario});
+    add(workloads, add_backups,
+        {.id = "backup",
+         .title = Message("a daily backup"),
+         .finding = finding(workloads, Message("no backup in these files")),
+         .edit = Message("a daily backup to storage outside the cluster"),
+         .rests_on = guess_about_deletions(),
+         .follows = kDeletionScenario,
+         .protects_data = true});
+  }
+
   const SystemModel& model_;
   const std::vector<SourceText>& sources_;
   std::vector<std::string> names_;
@@ -363,9 +433,8 @@ class ClusterEditFinder {
 
 }  // namespace
 
-std::vector<ClusterEdit> find_cluster_edits(const SystemModel& model,
-                                            const std::vector<SourceText>& sources) {
-  return ClusterEditFinder(model, sources).find();
+std::vector<ClusterEdit> find_cluster_edits(const SystemModel& model, const ImportResult& result) {
+  return ClusterEditFinder(model, result.sources).find(!result.backup_jobs.empty());
 }
 
 }  // namespace nines::kubernetes

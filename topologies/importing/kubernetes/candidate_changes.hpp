@@ -16,7 +16,6 @@ struct ClusterEdit {
 };
 
 /// Returns the edits that may help, in the order in which they must be applied.
-std::vector<ClusterEdit> find_cluster_edits(const SystemModel& model,
-                                            const std::vector<SourceText>& sources);
+std::vector<ClusterEdit> find_cluster_edits(const SystemModel& model, const ImportResult& result);
 
 }  // namespace nines::kubernetes

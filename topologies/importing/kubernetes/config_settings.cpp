@@ -85,11 +85,16 @@ class ConfigSettingLister {
                : fmt::format("{} of {} workloads", limit, budget.workloads.size());
   }
 
+  /// With one node in each zone, a rule by zone is read as a rule by node.
+  const char* smallest_domain() const {
+    return model_.pool.zones.size() < model_.pool.nodes.size() ? "node" : "node or zone";
+  }
+
   std::string describe_rule(std::size_t w, const PodRule& rule) const {
     constexpr std::array kKinds{"affinity", "anti-affinity", "spread"};
     std::string text = fmt::format("{} {} by {}", rule.is_required ? "required" : "preferred",
                                    kKinds[static_cast<std::size_t>(rule.kind)],
-                                   rule.is_across_zones ? "zone" : "node");
+                                   rule.is_across_zones ? "zone" : smallest_domain());
     if (!rule.counts_only(w)) text += fmt::format(" with {}", list_workloads(rule.peers));
     if (rule.max_skew > 1) text += fmt::format(" (maxSkew {})", rule.max_skew);
     if (!rule.counts_down_hosts) text += " (nodeTaintsPolicy Honor)";
@@ -127,12 +132,10 @@ class ConfigSettingLister {
     add(kServicesKey, list_or_none(services_[w]));
     add("dependencies", list_or_none(calls_[w]));
     add("placement", describe_placement(w));
-    const ClusterProduct product = cluster_product_of(workload);
-    add("cluster", cluster_product_name(product));
-    if (product == ClusterProduct::redis_sentinel) {
-      const std::optional<int>& down_after_ms = workload.sentinel_down_after_ms;
-      add("down-after-milliseconds", down_after_ms ? std::to_string(*down_after_ms) : "default");
-    }
+    add("cluster", workload.store == nullptr ? "none" : workload.store->name);
+    for (const auto& [name, value] : workload.store_settings.all())
+      settings_.push_back({object, name, value, model_.simulates_setting(w, name)});
+    if (workload.has_backups) settings_.push_back({object, "backups", "yes", false});
     const std::vector<std::size_t> nodes = eligible_nodes(model_.pool, workload, ignored_);
     add("allowed nodes", nodes.size() == model_.pool.nodes.size() ? "all" : list_nodes(nodes));
     add("nodes of its Pods", list_or_none(workload.pod_node_names));

@@ -33,7 +33,7 @@ Message describe_node_assumptions(const NodePool& pool) {
     return Message(
         "{}, never full, drained every 4 weeks: add `kubectl get nodes -o json`, or --nodes, "
         "--zones",
-        nodes);
+        pool.has_spares ? Message("{} with a spare in each", nodes) : nodes);
   }
   if (pool.has_assumed_zones) {
     return Message("{} (they have no zone labels: --zones), never full, drained every 4 weeks",
@@ -58,19 +58,24 @@ void add_data_assumptions(const SystemModel& model, const std::vector<std::strin
   } else if (!zonal.empty() && model.pool.zones.size() > 1) {
     assumed.push_back(Message("A volume binds its pod to one zone: {}", list_names(zonal)));
   }
-  std::map<ClusterProduct, Names> clusters;
+  std::map<const DataStore*, Names> stores;
+  Names ephemeral;
   for (const PodGroup& group : model.paths.groups) {
-    for (const std::size_t w : group.workloads) clusters[model.product_of(group)].insert(names[w]);
+    for (const std::size_t w : group.workloads) {
+      if (const DataStore* const store = model.store_of(group)) stores[store].insert(names[w]);
+      if (model.data_losses.contains(w)) ephemeral.insert(names[w]);
+    }
   }
-  clusters.erase(ClusterProduct::none);
-  for (const auto& [product, members] : clusters) {
-    const Message details =
-        product == ClusterProduct::kafka
-            ? Message(", with 3 replicas of each partition and min.insync.replicas=2")
-            : Message{};
-    assumed.push_back(Message("{}: {}, judging by the image{}", list_names(members),
-                              cluster_product_name(product), details));
+  for (const auto& [store, members] : stores) {
+    const Message line = Message("{}: {}", list_names(members), Message(store->name));
+    assumed.push_back(*store->caveat == '\0' ? line
+                                             : Message("{}; {}", line, Message(store->caveat)));
   }
+  if (ephemeral.empty()) return;
+  assumed.push_back(
+      Message("Without a persistent volume, a pod that moves loses its data ({}): `nines/store: "
+              "cache` if that is harmless",
+              list_names(ephemeral)));
 }
 
 /// `read_cluster` names the other workloads that no request reaches.
@@ -90,11 +95,9 @@ void add_workloads_without_service(const SystemModel& model, const std::vector<s
 /// True if a second node in the zone of its volume would let the workload leave a drained node.
 bool lacks_node_in_zone(const SystemModel& model, std::size_t w) {
   const Workload& workload = model.workload(w);
-  const auto names_hosts = [](const LabelSelector& selector) {
-    return std::ranges::count(selector.requirements, kHostnameLabel, &LabelRequirement::key) > 0;
-  };
+
   return workload.has_persistent_volume && workload.kind != "DaemonSet" && workload.kind != "Pod" &&
-         !model.can_move(w) && std::ranges::none_of(workload.node_selectors, names_hosts);
+         !model.can_move(w) && !names_hosts(workload);
 }
 
 /// Names the workloads whose requests fail for a whole drain, as no pod of theirs is elsewhere.
@@ -110,13 +113,7 @@ void add_waits_for_drains(const SystemModel& model, const std::vector<std::strin
     }
   }
   if (waiting.empty()) return;
-  const Message remedy =
-      model.pool.is_assumed
-          ? Message(
-                "These nodes are assumed: if your zones have more, add `--nodes {}` or the "
-                "output of `kubectl get nodes -o json`",
-                2 * model.pool.zones.size())
-          : Message("A second node in that zone would end the wait");
+  const Message remedy("A second node in that zone would end the wait");
   risks.push_back(Message(
       "{} {} out every node drain, because the zone of the volume has no other node to move to. "
       "That is over 2 h a year for each such node, and more if other pods slow the drain. {}",
@@ -136,15 +133,16 @@ void summarise_model(const SystemModel& model, ImportSummary& summary) {
 void warn_about_unknown_clusters(const SystemModel& model, Messages& messages) {
   for (const PodGroup& group : model.paths.groups) {
     const std::size_t pod_count = model.pod_count(group.workloads);
-    if (pod_count == 2 && group.product != ClusterProduct::none &&
-        group.product != ClusterProduct::kafka && group.product != ClusterProduct::patroni) {
+    if (pod_count == 2 && group.store != nullptr &&
+        (group_of_store(group.store, {.members = 3}).value("policy") == "quorum" ||
+         group.store == find_data_store("redis-sentinel"))) {
       const Workload& workload = model.workload(group.workloads.front());
       messages.warn(workload.origin,
                     "the cluster {} has two members, so it loses its majority with either of them",
                     workload.name,
                     "if it has more, add their StatefulSet and a Service that selects all members");
     }
-    if (group.product != ClusterProduct::none || pod_count < 2) continue;
+    if (group.store != nullptr || pod_count < 2) continue;
     for (const std::size_t w : group.workloads) {
       const Workload& workload = model.workload(w);
       if (workload.kind != "StatefulSet" && !runs_data_store(workload)) continue;
@@ -152,7 +150,8 @@ void warn_about_unknown_clusters(const SystemModel& model, Messages& messages) {
                     "any one pod of {} is assumed to serve every request; with a primary, a quorum "
                     "or shards, the result is too good",
                     workload.name,
-                    "write the topology with `nines import`, and set the group's policy");
+                    "name its product with the annotation `nines/store`, or edit the output of "
+                    "`nines import`");
     }
   }
 }
@@ -164,8 +163,8 @@ std::vector<Message> find_remaining_risks(const SystemModel& model) {
   for (const PodGroup& group : model.paths.groups) {
     const Workload& workload = model.workload(group.workloads.front());
     if (model.pod_count(group.workloads) > 1 || !holds_data(workload)) continue;
-    const bool has_data =
-        runs_data_store(workload) || workload.has_persistent_volume || workload.has_host_data;
+    const bool has_data = runs_data_store(workload) || workload.is_called_as_store ||
+                          workload.has_persistent_volume || workload.has_host_data;
     (has_data ? stores : others).insert(names[group.workloads.front()]);
   }
   std::vector<Message> risks;

@@ -14,6 +14,7 @@
 #include "topologies/importing/kubernetes/candidate_changes.hpp"
 #include "topologies/importing/kubernetes/config_settings.hpp"
 #include "topologies/importing/kubernetes/import_summary.hpp"
+#include "topologies/importing/kubernetes/stored_data.hpp"
 #include "topologies/importing/kubernetes/topology_writer.hpp"
 
 namespace nines {
@@ -91,10 +92,11 @@ void import_cluster(const std::shared_ptr<const Cluster>& cluster, const ImportO
   summarise_model(model, result.summary);
   result.topology_yaml = format_import_header(result.summary) + write_topology(model);
   append(result.settings, list_config_settings(model));
+  append(result.stored_data, list_stored_data(model));
   append(result.remaining_risks, find_remaining_risks(model));
 
-  std::vector<ClusterEdit> edits = find_cluster_edits(model, result.sources);
-  for (const ClusterEdit& edit : edits) result.candidate_changes.push_back(edit.change);
+  std::vector<ClusterEdit> edits = find_cluster_edits(model, result);
+  for (const ClusterEdit& edit : edits) offer_change(edit.change, result);
   result.topology_yaml_with = [cluster, options, edits = std::move(edits)](const auto& ids) {
     return write_edited_topology(*cluster, options, edits, ids);
   };

@@ -1,6 +1,7 @@
 #include "topologies/importing/kubernetes/node_pool.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -39,6 +40,7 @@ void assume_nodes(const Cluster& cluster, const ImportOptions& options, NodePool
   for (std::size_t n = 0; n < std::min(nodes, kMaxPoolNodes); ++n)
     pool.nodes.push_back({fmt::format("node-{}", n + 1)});
   assume_zones(pool, zones);
+  pool.has_spares = pool.nodes.size() > 1;
   for (const Workload& workload : cluster.workloads) {
     for (const LabelSelector& selector : workload.node_selectors) {
       for (const LabelRequirement& requirement : selector.requirements) {
@@ -158,6 +160,14 @@ bool selects_unknown_nodes(const LabelSelector& selector) {
 
 bool is_zone_label(const std::string& key) {
   return key == kZoneLabel || key == "failure-domain.beta.kubernetes.io/zone";
+}
+
+std::vector<std::size_t> NodePool::with_spares(std::vector<std::size_t> indices) const {
+  if (!has_spares) return indices;
+  std::set<std::size_t> spares;
+  for (const std::size_t n : indices) spares.insert(nodes.size() + nodes[n].zone);
+  indices.insert(indices.end(), spares.begin(), spares.end());
+  return indices;
 }
 
 NodePool make_node_pool(const Cluster& cluster, const ImportOptions& options, Messages& messages) {

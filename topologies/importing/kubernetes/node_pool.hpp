@@ -34,10 +34,16 @@ struct NodePool {
   std::vector<std::string> zones = {};
   bool is_assumed = true;
   bool has_assumed_zones = true;
+  /// Each zone has a node that takes the pods of a drained one, as in a managed cluster. The spare
+  /// of zone z has the index `nodes.size() + z`.
+  bool has_spares = false;
   int grace_period_s = 0;  ///< until a silent node counts as lost
   /// For assumed nodes: the zones and host names that selectors name, each numbered from 0.
   std::map<std::string, std::size_t> selected_zones = {};
   std::map<std::string, std::size_t> selected_hostnames = {};
+
+  /// Returns `indices`, followed by the spare nodes of their zones.
+  std::vector<std::size_t> with_spares(std::vector<std::size_t> indices) const;
 };
 
 /// The result points into `cluster`.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -32,7 +33,8 @@ class PodComponentWriter {
                      const PodComponentOptions& options, TopologyDraft& draft)
       : model_(model), names_(names), options_(options), draft_(draft) {
     std::map<std::vector<std::size_t>, int> uses;
-    for (const auto& [w, scheduled] : model.schedule) ++uses[scheduled.eligible_nodes];
+    for (const auto& [w, scheduled] : model.schedule)
+      ++uses[model.pool.with_spares(scheduled.eligible_nodes)];
     usual_hosts_ = names.format_nodes(
         std::ranges::max_element(uses, {}, [](const auto& use) { return use.second; })->first);
     find_usual_rules();
@@ -145,20 +147,23 @@ class PodComponentWriter {
   DraftSettings component_settings(std::size_t w, const char* type, DraftSettings runs_on) const {
     const PodTimings timings = pod_timings(model_.workload(w));
     const PodTimings usual = usual_timings();
+    const auto found = model_.data_losses.find(w);
+    const PodDataLoss loss = found == model_.data_losses.end() ? PodDataLoss{} : found->second;
     DraftSettings failures;
-    if (timings.crash_s != usual.crash_s) {
-      failures.emplace_back("crash",
-                            format_flow_map({{"mttr", format_pod_seconds(timings.crash_s)}}));
+    for (const auto& [mode, own_s, usual_s] : {std::tuple("crash", timings.crash_s, usual.crash_s),
+                                               {"hang", timings.hang_s, usual.hang_s}}) {
+      DraftSettings keys;
+      if (own_s != usual_s) keys.emplace_back("mttr", format_pod_seconds(own_s));
+      if (loss.on_restart) keys.emplace_back("destroys_data", "true");
+      if (!keys.empty()) failures.emplace_back(mode, format_flow_map(keys));
     }
-    if (timings.hang_s != usual.hang_s) {
-      failures.emplace_back("hang",
-                            format_flow_map({{"mttr", format_pod_seconds(timings.hang_s)}}));
-    }
+    if (loss.on_move) runs_on.emplace_back("destroys_data", "true");
     if (timings.start_s != usual.start_s)
       runs_on.emplace_back("start", format_pod_seconds(timings.start_s));
     std::erase(runs_on, DraftSettings::value_type("hosts", usual_hosts_));
     std::erase(runs_on, DraftSettings::value_type("evicted_after", usual_eviction()));
     DraftSettings settings{{"kind", "node"}, {"type", type}};
+    if (loss.by_deletion) settings.emplace_back("domain", accidental_deletion_domain().name);
     if (!failures.empty()) settings.emplace_back("failures", format_flow_map(failures));
     if (!runs_on.empty()) settings.emplace_back("runs_on", format_flow_map(runs_on));
     return settings;

@@ -4,19 +4,18 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
+
 #include <tuple>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/pod_timings.hpp"
 
 namespace nines::kubernetes {
 namespace {
 
-/// Redis 7, sentinel.conf: `down-after-milliseconds`.
-constexpr int kSentinelDownAfterMs = 30'000;
 /// The largest `fall` and `rise` that the file format accepts.
 constexpr int kMaxProbeThreshold = 1'000;
 
@@ -47,103 +46,73 @@ DraftSettings readiness_check_settings(const std::optional<Probe>& readiness, in
           {"source", "the manifests and the defaults of Kubernetes"}};
 }
 
-// The settings of the products are those of the library topologies redis-sentinel,
-// postgresql-patroni and kafka-min-insync, which cite their sources.
-
-/// An HAProxy in front finds the new primary with its next check: `inter 3s` in the redis-ha chart.
-DraftSettings sentinel_settings(const Workload& workload, std::size_t pod_count,
-                                bool is_behind_haproxy) {
-  const double down_after_s =
-      std::clamp(workload.sentinel_down_after_ms.value_or(kSentinelDownAfterMs), 1, 999'000) / 1e3;
-  DraftSettings settings{
-      {"replication", "{lag: 10ms}"},
-      {"detection",
-       fmt::format("{{heartbeat: {{interval: 1s, misses: {:g}, process_ends: {:g}s}}}}",
-                   down_after_s + 1, down_after_s)},
-      {"failover", is_behind_haproxy ? "uniform(4.1s 4.3s)" : "uniform(1.1s 1.3s)"},
-      {"stale_promotion", "at_once"}};
-  // One of two Sentinels is no majority.
-  append(settings, pod_count > 2
-                       ? DraftSettings{{"quorum", "true"}}
-                       : DraftSettings{{"automatic", "0 %"}, {"manual_failover", "30min"}});
-  return settings;
-}
-
-DraftSettings patroni_settings() {
-  return {{"replication", "{lag: 10ms, diverged: rewind}"},
-          {"detection", "{heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}"},
-          {"failover", "2s"}};
-}
-
-/// With three replicas of each partition, of which two must be in sync, any two failed brokers
-/// block the writes of some partition.
-DraftSettings kafka_settings(std::size_t pod_count) {
-  DraftSettings replication{{"mode", "in_sync_set"}, {"max_lag", "30s"}, {"diverged", "rewind"}};
-  if (pod_count > 2) replication.emplace_back("min_replicas", std::to_string(pod_count - 2));
-  return {{"replication", format_flow_map(replication)},
-          {"detection", "{delay: {down: uniform(7s 9s)}}"},
-          {"stale_promotion", "never"}};
-}
-
 class PodGroupWriter {
  public:
   PodGroupWriter(const SystemModel& model, const TopologyNames& names)
       : model_(model), names_(names) {
     for (const PodBudget& budget : model.budgets) budgets_[budget.workloads] = budget.yaml;
     for (const Dependency& dependency : model.cluster->dependencies) {
-      for (const std::size_t w : model.cluster->services[dependency.service].workloads) {
+      for (const std::size_t w : model.cluster->services[dependency.service].workloads)
         first_callers_.try_emplace(w, &dependency);
-        if (runs_haproxy(model.workload(dependency.workload))) behind_haproxy_.insert(w);
-      }
     }
   }
 
-  void write(TopologyDraft& draft) {
+  std::vector<std::string> write(TopologyDraft& draft) {
+    std::vector<std::string> budget_groups;
     for (const PodGroup& group : model_.paths.groups) {
-      const ClusterProduct product = model_.product_of(group);
-      DraftEntry entry = make_entry(group.workloads, product);
-      append(entry.settings, failover_settings(group, product));
-      entry.comment = describe(group, product);
+      DraftEntry entry =
+          model_.stores_writes(group) ? make_store_entry(group) : make_entry(group.workloads);
+      if (!model_.stores_writes(group)) {
+        entry.settings.emplace_back(
+            "detection", format_flow_map({{"health_check", format_health_check(group)}}));
+      }
+      entry.comment = describe(group);
       draft.custom_groups.push_back(std::move(entry));
     }
     while (!budgets_.empty()) {
       const WorkloadSet workloads = budgets_.begin()->first;
-      draft.custom_groups.push_back(make_entry(workloads, ClusterProduct::none));
+      budget_groups.push_back(names_.budget_group(workloads));
+      draft.custom_groups.push_back(make_entry(workloads));
+      draft.custom_groups.back().name = budget_groups.back();
       draft.custom_groups.back().comment = "the pods of one PodDisruptionBudget";
     }
+    return budget_groups;
   }
 
  private:
   /// Takes the budget of these workloads out of `budgets_`.
-  DraftEntry make_entry(const WorkloadSet& workloads, ClusterProduct product) {
-    const bool has_quorum = product == ClusterProduct::etcd || product == ClusterProduct::zookeeper;
+  DraftEntry make_entry(const WorkloadSet& workloads) {
     DraftEntry entry{names_.group(workloads),
-                     {{"policy", product == ClusterProduct::none ? "active_active"
-                                 : has_quorum                    ? "quorum"
-                                                                 : "primary_replica"},
+                     {{"policy", "active_active"},
                       {"members", names_.format_components(names_.pods(workloads))}}};
     if (const auto budget = budgets_.extract(workloads))
       entry.settings.emplace_back("budget", budget.mapped());
     return entry;
   }
 
-  DraftSettings failover_settings(const PodGroup& group, ClusterProduct product) {
-    const std::size_t pod_count = model_.pod_count(group.workloads);
-    switch (product) {
-      case ClusterProduct::none:
-        return {{"detection", format_flow_map({{"health_check", format_health_check(group)}})}};
-      case ClusterProduct::redis_sentinel:
-        return sentinel_settings(model_.workload(group.workloads.front()), pod_count,
-                                 behind_haproxy_.contains(group.workloads.front()));
-      case ClusterProduct::patroni:
-        return patroni_settings();
-      case ClusterProduct::kafka:
-        return kafka_settings(pod_count);
-      case ClusterProduct::etcd:
-      case ClusterProduct::zookeeper:
-        break;
+  DraftEntry make_store_entry(const PodGroup& group) {
+    const StoreInstallation installation = model_.installation_of(group);
+    GroupSettings settings = group_of_store(group.store, installation);
+    WorkloadSet members = group.workloads;
+    const auto role_of = [&](std::size_t w) { return model_.workload(w).store_role; };
+    sort_stably(members, {}, role_of);
+    if (installation.has_arbiter) {
+      settings.set("witness", names_.pods(members.back()).front());
+      members.pop_back();
     }
-    return {};
+    if (installation.can_lose_data && model_.workload(members.front()).has_backups)
+      settings.set("backup", "{every: 1d, restore: 1h}");
+    DraftEntry entry{names_.group(group.workloads),
+                     {{"policy", settings.value("policy")},
+                      {"members", names_.format_components(names_.pods(members))}}};
+    // Each shard would have a budget of its own.
+    if (const auto budget = budgets_.find(members);
+        budget != budgets_.end() && settings.value("shards").empty()) {
+      settings.set("budget", budget->second);
+      budgets_.erase(budget);
+    }
+    append(entry.settings, settings.erase("policy").nested());
+    return entry;
   }
 
   /// Writes the first check in full, and the others as their differences from it.
@@ -161,7 +130,7 @@ class PodGroupWriter {
     return differences.size() == 1 ? "*probe" : format_flow_map(differences);
   }
 
-  std::string describe(const PodGroup& group, ClusterProduct product) const {
+  std::string describe(const PodGroup& group) const {
     std::vector<std::string> notes;
     if (const auto caller = first_callers_.find(group.workloads.front());
         caller != first_callers_.end()) {
@@ -169,8 +138,10 @@ class PodGroupWriter {
       notes.push_back(fmt::format("{} by {} ({})", call.is_certain ? "called" : "probably called",
                                   names_.workload(call.workload), call.evidence));
     }
-    if (product != ClusterProduct::none) {
-      notes.push_back(fmt::format("{}, judging by the image", cluster_product_name(product)));
+    if (const DataStore* const store = model_.store_of(group)) {
+      notes.push_back(fmt::format("{}: {}", store->name, store->source));
+    } else if (model_.can_lose_data(group)) {
+      notes.emplace_back("no persistent volume");
     } else if (!slowest_readiness_probe(model_, group)) {
       notes.emplace_back("no readinessProbe");
     }
@@ -181,14 +152,15 @@ class PodGroupWriter {
   const TopologyNames& names_;
   std::map<WorkloadSet, std::string> budgets_;              ///< those not yet written
   std::map<std::size_t, const Dependency*> first_callers_;  ///< by the workload that is called
-  std::set<std::size_t> behind_haproxy_;
+
   DraftSettings first_check_;
 };
 
 }  // namespace
 
-void add_pod_groups(const SystemModel& model, const TopologyNames& names, TopologyDraft& draft) {
-  PodGroupWriter(model, names).write(draft);
+std::vector<std::string> add_pod_groups(const SystemModel& model, const TopologyNames& names,
+                                        TopologyDraft& draft) {
+  return PodGroupWriter(model, names).write(draft);
 }
 
 }  // namespace nines::kubernetes

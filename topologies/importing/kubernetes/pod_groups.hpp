@@ -6,6 +6,8 @@
 
 namespace nines::kubernetes {
 
-void add_pod_groups(const SystemModel& model, const TopologyNames& names, TopologyDraft& draft);
+/// Returns the names of the groups that only hold a PodDisruptionBudget.
+std::vector<std::string> add_pod_groups(const SystemModel& model, const TopologyNames& names,
+                                        TopologyDraft& draft);
 
 }  // namespace nines::kubernetes

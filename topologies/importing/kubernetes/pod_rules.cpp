@@ -111,7 +111,7 @@ std::vector<PodRule> translate_pod_rules(const Cluster& cluster, std::size_t w,
   if (workload.kind == "DaemonSet") return {};
   std::vector<PodRule> wanted = written_pod_rules(cluster, w, simulated, pool, messages);
   // The replicas of a Deployment share one volume, which attaches to one node.
-  if (workload.has_persistent_volume && workload.kind != "StatefulSet")
+  if (workload.has_persistent_volume && !workload.has_own_volumes)
     wanted.push_back({PodRule::Kind::affinity, true, false, {w}});
   std::ranges::sort(wanted, {}, [](const PodRule& rule) {
     return std::tuple(!rule.is_required, rule.kind, !rule.is_across_zones, rule.max_skew,

@@ -14,17 +14,23 @@ class RequestPathFinder {
  public:
   explicit RequestPathFinder(const Cluster& cluster)
       : cluster_(cluster), calls_(cluster.workloads.size()) {
-    for (const Workload& workload : cluster.workloads)
-      products_.push_back(cluster_product_of(workload));
     for (const Dependency& call : cluster.dependencies)
       calls_[call.workload].push_back(call.service);
     for (const Service& service : cluster.services) {
       const WorkloadSet selected = as_set(service.workloads);
       service_names_.try_emplace(selected, service.name);
-      if (common_product(selected) == ClusterProduct::none) continue;
+      if (common_store(selected) == nullptr) continue;
       for (const std::size_t w : selected) {
         if (selected.size() > whole_clusters_[w].size()) whole_clusters_[w] = selected;
       }
+    }
+    for (std::size_t w = 0; w < cluster.workloads.size(); ++w) {
+      const std::optional<std::size_t> leader = cluster.workloads[w].follows;
+      if (!leader) continue;
+      WorkloadSet all = whole_clusters_[*leader];
+      add_unique(all, w);
+      add_unique(all, *leader);
+      for (const std::size_t member : all) whole_clusters_[member] = as_set(all);
     }
   }
 
@@ -43,22 +49,21 @@ class RequestPathFinder {
     return workloads;
   }
 
-  ClusterProduct common_product(const WorkloadSet& workloads) const {
-    const auto is_like_first = [&](std::size_t w) {
-      return products_[w] == products_[workloads[0]];
-    };
-    return !workloads.empty() && std::ranges::all_of(workloads, is_like_first)
-               ? products_[workloads[0]]
-               : ClusterProduct::none;
+  const DataStore* common_store(const WorkloadSet& workloads) const {
+    const auto store_of = [&](std::size_t w) { return cluster_.workloads[w].store; };
+    const bool is_common =
+        !workloads.empty() &&
+        std::ranges::count(workloads, store_of(workloads[0]), store_of) == std::ssize(workloads);
+    return is_common ? store_of(workloads[0]) : nullptr;
   }
 
   std::size_t group_of(WorkloadSet workloads) {
     // A quorum may span several StatefulSets. The Service that selects most of them shows it.
-    const ClusterProduct product = common_product(workloads);
-    if (product != ClusterProduct::none && whole_clusters_.contains(workloads.front()))
+    const DataStore* const store = common_store(workloads);
+    if (store != nullptr && whole_clusters_.contains(workloads.front()))
       workloads = whole_clusters_.at(workloads.front());
     const auto [found, is_new] = group_indices_.try_emplace(workloads, paths_.groups.size());
-    if (is_new) paths_.groups.push_back({workloads, service_names_[workloads], product});
+    if (is_new) paths_.groups.push_back({workloads, service_names_[workloads], store});
     return found->second;
   }
 
@@ -84,7 +89,7 @@ class RequestPathFinder {
 
   const Cluster& cluster_;
   std::vector<std::vector<std::size_t>> calls_;  ///< by workload: the Services that it calls
-  std::vector<ClusterProduct> products_;         ///< by workload
+
   std::map<WorkloadSet, std::string> service_names_;
   std::map<std::size_t, WorkloadSet> whole_clusters_;  ///< by workload
   std::map<WorkloadSet, std::size_t> group_indices_;

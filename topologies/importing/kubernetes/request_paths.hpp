@@ -13,11 +13,12 @@ namespace nines::kubernetes {
 /// Sorted indices into `Cluster::workloads`.
 using WorkloadSet = std::vector<std::size_t>;
 
-/// The pods behind a Service. Services that select the same workloads share a group.
+/// The pods behind a Service, or all pods of a store. Services that select the same workloads share
+/// a group.
 struct PodGroup {
   WorkloadSet workloads = {};
   std::string service_name = {};  ///< of a Service that selects them; may be empty
-  ClusterProduct product = ClusterProduct::none;
+  const DataStore* store = nullptr;
 };
 
 struct EntryPath {

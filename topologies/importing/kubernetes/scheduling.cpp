@@ -218,7 +218,21 @@ std::vector<std::size_t> reachable_nodes(const Workload& workload,
     std::erase_if(nodes,
                   [&](std::size_t n) { return pool.nodes[n].zone != pool.nodes[first_node].zone; });
   }
-  return nodes;
+  // An empty spare would make a start that is spread over the other nodes look uneven.
+  const bool has_spread_start =
+      (scheduled.has_fixed_start ||
+       (workload.has_persistent_volume &&
+        scheduled.pod_nodes.size() > scheduled.eligible_nodes.size())) &&
+      std::ranges::any_of(scheduled.rules, [](const PodRule& rule) {
+        return rule.kind == PodRule::Kind::spread && rule.is_required && !rule.is_across_zones;
+      });
+  return names_hosts(workload) || has_spread_start ? nodes : pool.with_spares(std::move(nodes));
+}
+
+bool names_hosts(const Workload& workload) {
+  return std::ranges::any_of(workload.node_selectors, [](const LabelSelector& selector) {
+    return std::ranges::count(selector.requirements, kHostnameLabel, &LabelRequirement::key) > 0;
+  });
 }
 
 }  // namespace nines::kubernetes

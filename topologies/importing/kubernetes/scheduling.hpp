@@ -29,4 +29,7 @@ std::vector<std::size_t> reachable_nodes(const Workload& workload,
                                          const ScheduledWorkload& scheduled, const NodePool& pool,
                                          std::size_t first_node);
 
+/// True if the workload selects nodes by their names.
+bool names_hosts(const Workload& workload);
+
 }  // namespace nines::kubernetes

@@ -1,7 +1,9 @@
 // SystemModel: all that is decided about a `Cluster` before its topology is written.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -11,6 +13,14 @@
 
 namespace nines::kubernetes {
 
+/// What erases the data of a pod.
+struct PodDataLoss {
+  bool on_move = false;
+  bool on_restart = false;  ///< the data is in the container's own file system
+  bool by_deletion = false;
+  bool is_possible() const { return on_move || on_restart || by_deletion; }
+};
+
 /// Refers to its `Cluster`, which must outlive it.
 struct SystemModel {
   const Cluster* cluster = nullptr;
@@ -18,6 +28,7 @@ struct SystemModel {
   RequestPaths paths = {};
   PodSchedule schedule = {};
   std::vector<PodBudget> budgets = {};
+  std::map<std::size_t, PodDataLoss> data_losses = {};  ///< by workload; only possible ones
 
   const Workload& workload(std::size_t w) const { return cluster->workloads[w]; }
 
@@ -28,9 +39,21 @@ struct SystemModel {
     return count;
   }
   /// A single pod is no cluster, whatever its image.
-  ClusterProduct product_of(const PodGroup& group) const {
-    return pod_count(group.workloads) > 1 ? group.product : ClusterProduct::none;
+  const DataStore* store_of(const PodGroup& group) const {
+    return pod_count(group.workloads) > 1 ? group.store : nullptr;
   }
+  bool can_lose_data(const PodGroup& group) const {
+    const auto loses_data = [&](std::size_t w) { return data_losses.contains(w); };
+    return (group.store != nullptr || pod_count(group.workloads) == 1) &&
+           std::ranges::any_of(group.workloads, loses_data);
+  }
+  /// True if the topology follows the writes to the group.
+  bool stores_writes(const PodGroup& group) const {
+    return store_of(group) != nullptr || can_lose_data(group);
+  }
+  bool is_replicated_store(std::size_t w) const;
+  bool simulates_setting(std::size_t w, const std::string& name) const;
+  StoreInstallation installation_of(const PodGroup& group) const;
   std::vector<std::size_t> nodes_of_pod(std::size_t w, std::size_t pod) const {
     return reachable_nodes(workload(w), schedule.at(w), pool, schedule.at(w).pod_nodes[pod]);
   }
@@ -43,11 +66,7 @@ struct SystemModel {
 };
 
 /// Places the pods of the workloads in `paths`, and finds their budgets.
-inline SystemModel build_system_model(const Cluster& cluster, RequestPaths paths, NodePool pool,
-                                      Messages& messages) {
-  PodSchedule schedule = schedule_pods(cluster, paths.workloads, pool, messages);
-  std::vector<PodBudget> budgets = translate_budgets(cluster, schedule, messages);
-  return {&cluster, std::move(pool), std::move(paths), std::move(schedule), std::move(budgets)};
-}
+SystemModel build_system_model(const Cluster& cluster, RequestPaths paths, NodePool pool,
+                               Messages& messages);
 
 }  // namespace nines::kubernetes

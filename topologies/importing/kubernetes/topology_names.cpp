@@ -24,6 +24,8 @@ std::string stem_of_numbered_name(const std::string& name) {
 
 TopologyNames::TopologyNames(const SystemModel& model) {
   for (const PoolNode& node : model.pool.nodes) nodes_.push_back(claim(node.name, "node"));
+  for (std::size_t z = 0; model.pool.has_spares && z < model.pool.zones.size(); ++z)
+    nodes_.push_back(claim(fmt::format("node-spare-{}", z + 1), "node"));
   for (const std::string& name : model.pool.zones) zones_.push_back(claim(name, "zone"));
   for (const std::string& name : qualified_workload_names(*model.cluster))
     workloads_.push_back(claim(name, "pods"));
@@ -34,8 +36,23 @@ TopologyNames::TopologyNames(const SystemModel& model) {
       pods_[w].push_back(fmt::format("{}-{}", workloads_[w], first + pod));
     components_.insert(pods_[w].begin(), pods_[w].end());
   }
+  // A store keeps the name of its main workload, with or without replicas and arbiters.
+  for (const PodGroup& group : model.paths.groups) {
+    for (const std::size_t w : group.workloads) {
+      const std::optional<std::size_t> leader = model.workload(w).follows;
+      if (group.store == nullptr || !leader || !contains(group.workloads, *leader) ||
+          !leaders_.insert(*leader).second)
+        continue;
+      groups_.try_emplace(group.workloads, workloads_[*leader]);
+    }
+  }
   for (const PodGroup& group : model.paths.groups) name_group(group.workloads, group.service_name);
-  for (const PodBudget& budget : model.budgets) name_group(budget.workloads, budget.name);
+  for (const PodBudget& budget : model.budgets) {
+    const WorkloadSet& pods = budget.workloads;
+    const bool is_taken = groups_.contains(pods) || leaders_.contains(pods.front());
+    if (!is_taken) name_group(pods, budget.name);
+    budget_groups_[pods] = is_taken ? claim(workloads_[pods.front()], "budget") : group(pods);
+  }
 }
 
 /// Any name may become the stem of numbered pods, so "web" and "web-1" exclude each other.

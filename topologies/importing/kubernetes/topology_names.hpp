@@ -27,6 +27,10 @@ class TopologyNames {
   std::vector<std::string> pods(const WorkloadSet& workloads) const;
   /// Returns the name of the group of exactly these workloads, or "" if there is none.
   std::string group(const WorkloadSet& workloads) const;
+  /// Returns the name for a group that only holds the budget of these workloads.
+  const std::string& budget_group(const WorkloadSet& workloads) const {
+    return budget_groups_.at(workloads);
+  }
 
   /// Formats components as a pattern if one selects exactly these in this order, else as a list.
   std::string format_components(const std::vector<std::string>& names) const;
@@ -36,15 +40,18 @@ class TopologyNames {
   std::string claim(const std::string& preferred, const char* suffix);
   void name_group(const WorkloadSet& workloads, const std::string& preferred);
 
-  std::set<std::string> taken_{"users", "none", kNodeGroupName, kControlPlaneGroupName,
-                               kBudgetsGroupName};
+  std::set<std::string> taken_{"users",           "none",
+                               kNodeGroupName,    kControlPlaneGroupName,
+                               kBudgetsGroupName, accidental_deletion_domain().name};
   std::set<std::string> numbered_stems_;  ///< "web" if "web-1" is taken
   std::set<std::string> components_;
+  std::set<std::size_t> leaders_;  ///< workloads whose name a larger group has
   std::vector<std::string> nodes_;
   std::vector<std::string> zones_;
   std::vector<std::string> workloads_;
   std::map<std::size_t, std::vector<std::string>> pods_;
   std::map<WorkloadSet, std::string> groups_;
+  std::map<WorkloadSet, std::string> budget_groups_;
 };
 
 /// Returns each workload's name, followed by ".namespace" if another namespace has that name too.

@@ -33,6 +33,7 @@ WrittenNodes find_written_nodes(const SystemModel& model) {
     if (model.pool.is_assumed || eligible.contains(n)) nodes.workers.push_back(n);
     if (any_pod_moves && model.pool.nodes[n].is_control_plane) nodes.control_plane.push_back(n);
   }
+  nodes.workers = model.pool.with_spares(std::move(nodes.workers));
   return nodes;
 }
 
@@ -52,8 +53,9 @@ std::string add_nodes_and_zones(const SystemModel& model, const TopologyNames& n
   };
   if (pool.is_assumed) {
     draft.custom_domains.push_back({numbered_range("zone", pool.zones.size()), {{"part", "zone"}}});
-    add_node(numbered_range("node", pool.nodes.size()), false,
-             pool.zones.size() == 1 ? "zone-1" : "{spread: zone-*}");
+    const char* const domain = pool.zones.size() == 1 ? "zone-1" : "{spread: zone-*}";
+    add_node(numbered_range("node", pool.nodes.size()), false, domain);
+    if (pool.has_spares) add_node(numbered_range("node-spare", pool.zones.size()), false, domain);
     return "zone-*";
   }
   std::set<std::size_t> all(nodes.workers.begin(), nodes.workers.end());
@@ -85,7 +87,16 @@ std::string format_entry_steps(const SystemModel& model, const TopologyNames& na
                                const EntryPath& path) {
   const auto name_of = [&](std::size_t g) { return names.group(model.paths.groups[g].workloads); };
   std::string yaml;
-  for (const std::vector<std::size_t>& step : path.steps) {
+  const auto has_shards = [&](std::size_t g) {
+    const PodGroup& group = model.paths.groups[g];
+    return model.store_of(group) != nullptr &&
+           !group_of_store(group.store, model.installation_of(group)).value("shards").empty();
+  };
+  for (std::vector<std::size_t> step : path.steps) {
+    // A group with shards must be a step of its own.
+    for (const std::size_t g : step) yaml += has_shards(g) ? "\n      - " + name_of(g) : "";
+    std::erase_if(step, has_shards);
+    if (step.empty()) continue;
     const std::string groups = join(step, ", ", name_of);
     yaml += step.size() == 1 ? fmt::format("\n      - {}", groups)
                              : "\n" + wrap_flow_line(fmt::format("      - all: [{}]", groups), 14);
@@ -99,8 +110,7 @@ void add_entry_services(const SystemModel& model, const TopologyNames& names,
     bool has_cluster = false;
     for (const std::vector<std::size_t>& step : path.steps) {
       for (const std::size_t g : step) {
-        has_cluster =
-            has_cluster || model.product_of(model.paths.groups[g]) != ClusterProduct::none;
+        has_cluster = has_cluster || model.stores_writes(model.paths.groups[g]);
       }
     }
     draft.add_service(path.name, format_entry_steps(model, names, path),
@@ -109,14 +119,9 @@ void add_entry_services(const SystemModel& model, const TopologyNames& names,
 }
 
 /// The file format rejects a group that no service uses, such as one that only holds a budget.
-void use_groups_of_budgets(const SystemModel& model, const TopologyNames& names,
-                           TopologyDraft& draft) {
-  std::set<WorkloadSet> unused;
-  for (const PodBudget& budget : model.budgets) unused.insert(budget.workloads);
-  for (const PodGroup& group : model.paths.groups) unused.erase(group.workloads);
+void use_groups_of_budgets(const std::vector<std::string>& unused, TopologyDraft& draft) {
   if (unused.empty()) return;
-  const std::string groups =
-      join(unused, ", ", [&](const WorkloadSet& set) { return names.group(set); });
+  const std::string groups = join(unused, ", ");
   draft.custom_groups.push_back(
       {kBudgetsGroupName,
        {{"policy", "active_active"}, {"members", fmt::format("[{}, {}]", kNodeGroupName, groups)}},
@@ -128,7 +133,7 @@ void add_node_upgrades(const SystemModel& model, TopologyDraft& draft) {
   DraftEntry upgrade{
       "node-upgrade",
       {{"of", kNodeGroupName}, {"when", "{every: 4week, first: 2week}"}, {"takes", "10min"}},
-      "assumed: the nodes are drained and restarted one after another, without spare nodes"};
+      "assumed: the nodes are drained and restarted one after another"};
   // A surge upgrade of GKE honours a budget for up to an hour.
   if (!model.budgets.empty()) upgrade.settings.emplace_back("deadline", "{force_after: 1h}");
   draft.maintenance.push_back(std::move(upgrade));
@@ -147,10 +152,12 @@ std::string write_topology(const SystemModel& model) {
   draft.top_level_settings = {{"source", "round  # values without their own source are estimates"}};
   const std::string zones = add_nodes_and_zones(model, names, nodes, draft);
   add_pod_components(model, names, {zones, !nodes.control_plane.empty()}, draft);
+  if (std::ranges::any_of(model.data_losses, [](const auto& it) { return it.second.by_deletion; }))
+    draft.custom_domains.push_back(accidental_deletion_domain());
   add_node_groups(names, nodes, draft);
-  add_pod_groups(model, names, draft);
+  const std::vector<std::string> budget_groups = add_pod_groups(model, names, draft);
   add_entry_services(model, names, draft);
-  use_groups_of_budgets(model, names, draft);
+  use_groups_of_budgets(budget_groups, draft);
   add_node_upgrades(model, draft);
   return draft.to_yaml();
 }

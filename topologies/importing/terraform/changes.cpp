@@ -80,6 +80,30 @@ Proposal add_database_instance(const Infrastructure& in, CandidateChange change,
   return proposal;
 }
 
+Proposal cache_failover(const Infrastructure& in) {
+  Proposal proposal{
+      {.id = "cache-failover",
+       .title = Message("automatic failover for ElastiCache"),
+       .finding = Message("no replica of the cache takes over by itself"),
+       .edit = Message("`automatic_failover_enabled = true`, `multi_az_enabled = true` "
+                       "and at least two nodes"),
+       .rests_on = zone_guess(),
+       .not_counted = instance_price()}};
+  for (std::size_t index = 0; index < in.databases.size(); ++index) {
+    const Database& cache = in.databases[index];
+    if (!cache.is_simulated || cache.kind != DatabaseKind::elasticache ||
+        cache.settings.is_on("automatic_failover_enabled"))
+      continue;
+    proposal.add(cache.address, [index](Infrastructure& out) {
+      Database& edited = out.databases[index];
+      edited.settings.read("automatic_failover_enabled true", {"automatic_failover_enabled"});
+      if (edited.placement.zones.size() == 1)
+        edited.placement.zones.push_back(edited.placement.other_zone);
+    });
+  }
+  return proposal;
+}
+
 std::vector<Proposal> database_proposals(const Infrastructure& in) {
   const auto is_aurora = [](const Database& it) { return it.kind == DatabaseKind::aurora; };
   const Message aurora_edit =
@@ -104,7 +128,29 @@ std::vector<Proposal> database_proposals(const Infrastructure& in) {
                .title = Message("Multi-AZ for RDS"),
                .finding = Message("the database has no standby"),
                .edit = Message("`multi_az = true`")},
-              [](const Database& it) { return it.kind == DatabaseKind::rds_instance; })};
+              [](const Database& it) { return it.kind == DatabaseKind::rds_instance; }),
+          cache_failover(in)};
+}
+
+/// Returns the scenario, and the change that follows it.
+std::vector<Proposal> backup_proposals(const Infrastructure& in) {
+  Proposal scenario{{.id = kDeletionScenario}};
+  Proposal backups{{.id = "backup",
+                    .title = Message("automated backups"),
+                    .finding = Message("the database has no automated backups"),
+                    .edit = Message("`backup_retention_period = 7`"),
+                    .rests_on = guess_about_deletions(),
+                    .follows = kDeletionScenario,
+                    .protects_data = true}};
+  for (std::size_t index = 0; index < in.databases.size(); ++index) {
+    const Database& it = in.databases[index];
+    if (!it.is_simulated || it.has_backups || it.kind != DatabaseKind::rds_instance) continue;
+    scenario.add(it.address,
+                 [index](Infrastructure& out) { out.databases[index].risks_deletion = true; });
+    backups.add(it.address,
+                [index](Infrastructure& out) { out.databases[index].has_backups = true; });
+  }
+  return {scenario, backups};
 }
 
 /// Calls `visit(backend, index)` for the simulated backends that are behind a load balancer. Other
@@ -133,7 +179,7 @@ Proposal second_server(const Infrastructure& in) {
                      .not_counted = Message("its price; moving any data off the server first")}};
   std::set<std::string> attributes;
   for_balanced_backends(in, [&](const Backend& backend, std::size_t backend_index) {
-    if (in.server_count(backend) != 1) return;
+    if (in.server_count(backend) != 1 || backend.holds_data) return;
     const std::size_t index = backend.server_sets.front();
     const ServerSet& set = in.server_sets[index];
     attributes.insert(set.count_attribute);
@@ -253,6 +299,7 @@ Proposal faster_health_checks(const Infrastructure& in) {
 
 std::vector<Proposal> all_proposals(const Infrastructure& in) {
   std::vector<Proposal> proposals = database_proposals(in);
+  append(proposals, backup_proposals(in));
   for (const auto propose :
        {second_server, second_zone, elb_health_check_type, http_health_check, faster_health_checks})
     proposals.push_back(propose(in));

@@ -37,8 +37,7 @@ bool is_unsupported(const Resource& resource) {
                                                 "aws_eks_cluster",
                                                 "aws_eks_node_group",
                                                 "aws_elastic_beanstalk_environment",
-                                                "aws_elasticache_cluster",
-                                                "aws_elasticache_replication_group",
+
                                                 "aws_elasticache_serverless_cache",
                                                 "aws_elasticsearch_domain",
                                                 "aws_globalaccelerator_accelerator",
@@ -127,6 +126,9 @@ Message describe_contents(const Infrastructure& in) {
             "{} Multi-AZ RDS instance", "{} Multi-AZ RDS instances");
   add_sizes(databases[DatabaseKind::rds_cluster], "{} RDS cluster", "{} RDS clusters");
   add_sizes(databases[DatabaseKind::aurora], "{} Aurora cluster", "{} Aurora clusters");
+  append(databases[DatabaseKind::elasticache], databases[DatabaseKind::memcached]);
+  add_sizes(databases[DatabaseKind::elasticache], "{} ElastiCache cluster",
+            "{} ElastiCache clusters");
 
   return Message("{}; {}", join_messages(parts, ", "),
                  counted(zones.size(), "{} zone", "{} zones"));
@@ -194,6 +196,10 @@ std::vector<Message> list_assumptions(const Reading& reading) {
            "Autoscaling stays at its minimum: {}");
   add_line(lines, assumed_placements(in.server_sets),
            "Zones that the file does not give: {}: --zones N, or import the state");
+  add_line(
+      lines,
+      simulated_names(in.databases, [](const Database& it) { return !it.replica_zones.empty(); }),
+      "An operator promotes a read replica: {}");
   add_line(lines, assumed_placements(in.databases), "Zones that AWS chooses: {}");
   add_line(lines, simulated_names(in.balancers, [](const Balancer& it) { return it.is_outside; }),
            "Load balancers that the file does not link to these servers: {}");
@@ -294,16 +300,7 @@ void add_backend_settings(const Infrastructure& in, const Backend& backend, Sett
 void add_unsupported_settings(const Resource& resource, SettingList& list) {
   const NamedObject object{.address = resource.address};
   list.add(object, "type", resource.type);
-  for (const char* path :
-       {"multi_az", "multi_az_enabled", "automatic_failover_enabled", "num_cache_clusters",
-        "num_cache_nodes", "replicas_per_node_group", "number_of_broker_nodes",
-        "scaling_config.min_size", "scaling_config.desired_size", "cluster_config.instance_count",
-        "cluster_config.zone_awareness_enabled"}) {
-    for (const Json* value : values_at(*resource.values, path)) {
-      if (value->is_number()) list.add(object, path, value->as_number());
-      if (const std::optional<bool> flag = flag_of(*value)) list.add(object, path, *flag);
-    }
-  }
+  for (const auto& [path, value] : redundancy_settings(resource)) list.add(object, path, value);
 }
 
 }  // namespace
@@ -332,9 +329,15 @@ std::vector<ConfigSetting> list_settings(const Reading& reading) {
     if (database.kind == DatabaseKind::rds_instance) {
       list.add(database, "multi_az", zones.size() > 1);
       list.add(database, "availability_zone", zones.front());
+      list.add(database, "read replicas", database.replica_zones.size());
+      list.add(database, "backups", database.has_backups);
     } else {
       list.add(database, "instances", zones.size());
       list.add_list(database, "zones", zones);
+      if (database.kind == DatabaseKind::elasticache) {
+        list.add(database, "automatic_failover_enabled",
+                 database.settings.is_on("automatic_failover_enabled"));
+      }
     }
   }
   for (const Resource& resource : reading.resources.all()) {

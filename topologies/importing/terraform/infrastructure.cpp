@@ -1,5 +1,6 @@
 #include "topologies/importing/terraform/infrastructure.hpp"
 
+#include <array>
 #include <set>
 
 #include "topologies/importing/terraform/zones.hpp"
@@ -9,6 +10,13 @@ namespace nines::terraform {
 std::vector<std::string> Placement::distinct_zones() const {
   const std::set<std::string> distinct(zones.begin(), zones.end());
   return {distinct.begin(), distinct.end()};
+}
+
+const DataStore* Database::store() const {
+  if (placement.zones.size() == 1)
+    return replica_zones.empty() ? nullptr : find_data_store("rds-read-replica");
+  constexpr std::array kKeys{"rds-multi-az", "rds-cluster", "aurora", "elasticache", ""};
+  return find_data_store(kKeys.at(static_cast<std::size_t>(kind)));
 }
 
 int Infrastructure::server_count(const Backend& backend) const {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "topologies/importing/common/data_stores.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
 namespace nines::terraform {
@@ -75,9 +76,17 @@ struct Backend : NamedObject {
   std::string fail_open_below = {};              ///< as in the topology; empty: never
   std::vector<std::size_t> needed_backends = {};
   std::vector<std::size_t> needed_databases = {};
+  const DataStore* store = nullptr;  ///< from a tag on its servers
+  bool holds_data = false;
 };
 
-enum class DatabaseKind : unsigned char { rds_instance, rds_cluster, aurora };
+enum class DatabaseKind : unsigned char {
+  rds_instance,
+  rds_cluster,
+  aurora,
+  elasticache,
+  memcached
+};
 
 struct Database : NamedObject {
   DatabaseKind kind = DatabaseKind::rds_instance;
@@ -85,6 +94,16 @@ struct Database : NamedObject {
   std::string last_instance = {};  ///< address of the last instance of an Aurora cluster
   std::vector<std::string> security_groups = {};
   bool is_need_assumed = false;  ///< no security group says which servers use it
+  /// Read replicas. They are simulated only without a standby, which would take over before them.
+  std::vector<std::string> replica_zones = {};
+  std::vector<std::string> replica_addresses = {};
+  StoreSettings settings = {};
+  bool has_backups = false;
+  bool risks_deletion = false;  ///< only in the scenario of a review
+
+  bool is_cache() const { return kind >= DatabaseKind::elasticache; }
+  /// Returns null if the instances do not replicate.
+  const DataStore* store() const;
 };
 
 /// A place where requests come in, with all that they need.

@@ -91,8 +91,9 @@ void name_objects(Infrastructure& side, UniqueNames& names) {
   for (ServerSet& set : side.server_sets)
     set.name = names.name_for(set.address, short_name(set.address));
   for (Database& database : side.databases) {
-    database.name =
-        names.name_for(database.address, with_suffix(short_name(database.address), "db"));
+    database.name = names.name_for(
+        database.address,
+        with_suffix(short_name(database.address), database.is_cache() ? "cache" : "db"));
   }
   for (Balancer& balancer : side.balancers) {
     balancer.name = names.name_for("balancer " + balancer.address,
@@ -122,6 +123,7 @@ void assign_names(Infrastructure& after, Infrastructure& before) {
   const std::array sides{&after, &before};
   UniqueNames names;
   for (const char* name : {"users", "zone", "region"}) names.reserve(name);
+  names.reserve(accidental_deletion_domain().name);
   std::set<std::string> shared_balancers;
   for (const Infrastructure* side : sides) {
     reserve_domain_names(*side, names);

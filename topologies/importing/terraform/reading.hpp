@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "topologies/importing/common/corrections.hpp"
 #include "topologies/importing/common/grouped_warnings.hpp"
 #include "topologies/importing/common/import_result.hpp"
 #include "topologies/importing/terraform/infrastructure.hpp"
@@ -32,6 +33,9 @@ struct Reading {
   /// Warns if the configuration sets the attribute to a value that is known only after the apply.
   void warn_if_unknown(const Resource& resource, const std::string& path);
 
+  /// Returns the `nines/` tags of a resource, or of the instances of a block.
+  const Corrections& corrections_of(const std::string& address) const;
+
   const ImportOptions& options;
   PlanSide side;
   ResourceList resources;
@@ -39,19 +43,26 @@ struct Reading {
   ZoneFinder zones;
   Infrastructure infrastructure;
   GroupedWarnings warnings;
-  std::vector<std::string> read_replicas;         ///< addresses
-  std::vector<std::string> removed_dependencies;  ///< the items of `--without` that were used
+  std::map<std::string, Corrections> corrections;  ///< by address
+  std::vector<std::string> read_replicas;          ///< addresses
+  std::vector<std::string> removed_dependencies;   ///< the items of `--without` that were used
 };
 
 /// For instances, Auto Scaling groups and ECS services: the identities of their target groups. A
 /// Classic Load Balancer counts as its own target group.
 using TargetGroupsOfServers = std::map<const Resource*, std::vector<std::string>>;
 
+/// Throws PlanError for a tag that is not valid.
+void read_tags(Reading& reading);
 TargetGroupsOfServers find_target_groups(Reading& reading);
 void read_servers(Reading& reading, const TargetGroupsOfServers& target_groups);
 /// Reads the load balancers, and groups the server sets into backends.
 void read_balancers(Reading& reading);
 void read_databases(Reading& reading);
+/// Returns how long the resource keeps its automated backups; 0 if it has none.
+int backup_days(const Resource& resource);
+/// Returns the attributes that say how many copies of its data a resource keeps.
+DraftSettings redundancy_settings(const Resource& resource);
 /// Names the objects of both sides, so that an address has the same name before and after.
 void assign_names(Infrastructure& after, Infrastructure& before);
 /// Finds the entries and what they need. Throws PlanError if `--entry` names nothing after the

@@ -33,8 +33,10 @@ class ServiceFinder {
         backends_by_security_group_[group].insert(index);
     }
     for (std::size_t index = 0; index < out_.backends.size(); ++index) connect_callers(index);
-    if (reading_.options.entries.empty()) add_default_entries();
+    for (Backend& backend : out_.backends) apply_tags(backend);
     for (const std::string& name : reading_.options.entries) add_named_entry(name);
+    if (reading_.options.entries.empty()) add_tagged_entries();
+    if (reading_.options.entries.empty() && out_.services.empty()) add_default_entries();
     for (std::size_t index = 0; index < out_.databases.size(); ++index) connect_database(index);
     for (Service& service : out_.services) complete(service);
   }
@@ -54,10 +56,44 @@ class ServiceFinder {
            });
   }
 
-  /// Returns true, and records the use, if `--without` has a name that `matches`.
+  void apply_tags(Backend& backend) {
+    for (const std::size_t set : backend.server_sets) {
+      const Corrections& tags = reading_.corrections_of(out_.server_sets[set].address);
+      backend.holds_data = backend.holds_data || tags.data_use == DataUse::database;
+      if (tags.store != nullptr) backend.store = tags.store;
+      for (const std::string& name : tags.dependencies) add_declared_dependency(backend, name);
+    }
+  }
+
+  void add_declared_dependency(Backend& caller, const std::string& name) {
+    for (std::size_t index = 0; index < out_.databases.size(); ++index) {
+      if (is_named(out_.databases[index], name)) return add_unique(caller.needed_databases, index);
+    }
+    for (std::size_t index = 0; index < out_.backends.size(); ++index) {
+      if (!is_backend_named(out_.backends[index], name)) continue;
+      called_backends_.insert(index);
+      return add_unique(caller.needed_backends, index);
+    }
+    reading_.warn("'nines/depends-on' of {} names no server or database of the plan",
+                  caller.address, "the result is too good without it");
+  }
+
+  void add_tagged_entries() {
+    const auto add_if_tagged = [&](const NamedObject& object) {
+      if (reading_.corrections_of(object.address).is_entry) add_named_entry(object.address);
+    };
+    std::ranges::for_each(out_.balancers, add_if_tagged);
+    std::ranges::for_each(out_.server_sets, add_if_tagged);
+    std::ranges::for_each(out_.databases, add_if_tagged);
+  }
+
+  /// Returns true if a tag or `--without` has a name that `matches`, and records the latter.
   template <class Matches>
   bool is_optional(const Matches& matches) {
-    bool is_listed = false;
+    bool is_listed = std::ranges::any_of(reading_.corrections, [&](const auto& it) {
+      return (it.second.is_optional && matches(it.first)) ||
+             std::ranges::any_of(it.second.optional_dependencies, matches);
+    });
     for (const std::string& name : reading_.options.optional_dependencies) {
       if (!matches(name)) continue;
       add_unique(reading_.removed_dependencies, name);
@@ -231,7 +267,10 @@ class ServiceFinder {
       if (out_.backends[backend].is_simulated) users.insert(backend);
     }
     bool is_assumed = false;
+    const bool is_declared = std::ranges::any_of(
+        out_.backends, [&](const Backend& it) { return contains(it.needed_databases, index); });
     for (const auto& [backend, balancer] : entries_) {
+      if (is_declared) break;
       if (is_settled && !security_groups_of(out_.backends[backend]).empty()) continue;
       is_assumed = users.insert(backend).second || is_assumed;
     }
@@ -241,7 +280,7 @@ class ServiceFinder {
     database.is_need_assumed = is_assumed;
     count_dependencies(users.size());
     for (const std::size_t backend : users)
-      out_.backends[backend].needed_databases.push_back(index);
+      add_unique(out_.backends[backend].needed_databases, index);
   }
 
   /// Adds the databases to a service, and marks all that it needs as simulated.
@@ -254,7 +293,7 @@ class ServiceFinder {
       for (const std::size_t set : backend.server_sets) out_.server_sets[set].is_simulated = true;
       if (index != service.backends.front() && !backend.routes.empty())
         out_.balancers[backend.routes.front().balancer].is_simulated = true;
-      if (backend.routes.empty() && out_.server_count(backend) > 1) {
+      if (backend.routes.empty() && backend.store == nullptr && out_.server_count(backend) > 1) {
         reading_.warn(
             "no load balancer is in front of {}; any one server is assumed to be enough, and "
             "clients to switch at once",

@@ -5,6 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/importing/terraform/changes.hpp"
+#include "topologies/importing/terraform/data.hpp"
 #include "topologies/importing/terraform/description.hpp"
 #include "topologies/importing/terraform/document.hpp"
 #include "topologies/importing/terraform/reading.hpp"
@@ -15,6 +16,7 @@ namespace terraform {
 namespace {
 
 void read_resources(Reading& reading) {
+  read_tags(reading);
   read_servers(reading, find_target_groups(reading));
   read_balancers(reading);
   read_databases(reading);
@@ -46,7 +48,7 @@ void read_resources(Reading& reading) {
   }
   throw PlanError(
       "there is nothing to simulate: no running EC2 instance, Auto Scaling group, ECS service, RDS "
-      "instance or Aurora cluster",
+      "instance, Aurora cluster or ElastiCache",
       types.empty() ? "import the plan or state of the root module that has the servers"
                     : Message("not supported: {}", join(first_n(types, 5), ", ")));
 }
@@ -164,6 +166,7 @@ void import_document(const Json& document, const ImportOptions& options, ImportR
   if (is_plan(document) && &reading == &after) format = Message("Terraform plan");
   result.summary = summarise(reading, format);
   result.settings = list_settings(reading);
+  list_stored_data(reading, result);
   result.removed_dependencies = reading.removed_dependencies;
   result.has_before_and_after = !before.infrastructure.services.empty();
   const Infrastructure& infrastructure = reading.infrastructure;

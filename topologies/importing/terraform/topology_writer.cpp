@@ -1,6 +1,7 @@
 #include "topologies/importing/terraform/topology_writer.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,6 +20,8 @@ constexpr const char* kHostOutage = "outage: {mttr: 15min}";
 constexpr const char* kCrash = "crash:  {mttf: 90d (22d..1.5y), mttr: 1min, counts_as: software}";
 constexpr const char* kHang = "hang:   {mttf: 180d (45d..3y), mttr: 30min, effect: hang}";
 
+constexpr const char* kLostVolume = "volume: {afr: 0.2 %, mttr: 15min, destroys_data: true}";
+
 std::string block_of_lines(const std::vector<const char*>& lines) {
   return "\n      " + join(lines, "\n      ");
 }
@@ -29,6 +32,9 @@ std::vector<DraftEntry> all_component_types() {
            {machine, {"failures", block_of_lines({kHostOutage, kCrash, kHang})}},
            "a hang lasts until an operator ends it"},
           {"host", {machine, {"failures", fmt::format("{{{}}}", kHostOutage)}}},
+          {"rds-instance",
+           {machine, {"failures", block_of_lines({kHostOutage, kLostVolume})}},
+           "Amazon EBS User Guide: 0.1 to 0.2 % of volumes fail in a year"},
           {"process",
            {{"failures", block_of_lines({kCrash, kHang})}},
            "a hang lasts until an operator ends it"},
@@ -129,6 +135,13 @@ class TopologyWriter {
     return draft_.custom_groups.back();
   }
 
+  void add_store_group(const std::string& name, const std::vector<std::string>& members,
+                       GroupSettings settings) {
+    const std::string policy = settings.value("policy");
+    if (!settings.value("shards").empty()) sharded_groups_.insert(name);
+    append(add_group(name, policy.c_str(), members).settings, settings.erase("policy").nested());
+  }
+
   void add_balancer(const Balancer& balancer, const Backend& backend) {
     const std::string domain = balancer.zones.size() == 1
                                    ? use_zones(balancer.zones, 1)
@@ -186,6 +199,10 @@ class TopologyWriter {
     std::vector<std::string> members;
     for (const std::size_t set : backend.server_sets)
       members.push_back(numbered(in_.server_sets[set].name, component_count(set)));
+    if (const int count = in_.server_count(backend); backend.store != nullptr && count > 1) {
+      return add_store_group(backend.name, members,
+                             group_of_store(backend.store, {.members = count}));
+    }
     DraftEntry& group = add_group(backend.name, "active_active", members);
     if (!backend.balance.empty()) group.settings.emplace_back("balance", backend.balance);
     if (const std::optional<HealthCheck>& check = backend.health_check) {
@@ -216,27 +233,41 @@ class TopologyWriter {
   }
 
   void add_database(const Database& database) {
-    const int count = static_cast<int>(database.placement.zones.size());
+    Placement placement = database.placement;
+    if (placement.zones.size() == 1) append(placement.zones, database.replica_zones);
+    const int count = static_cast<int>(placement.zones.size());
     const bool is_aurora = database.kind == DatabaseKind::aurora;
-    add_nodes(database.name, count, is_aurora ? "aurora-instance" : "host", database.placement,
-              database.address);
-    const char* redundant_policy = is_aurora ? "active_standby" : "primary_replica";
-    DraftEntry& group = add_group(database.name, count == 1 ? "active_active" : redundant_policy,
-                                  {numbered(database.name, count)});
-    if (count == 1) return;
-    group.settings.emplace_back("detection", "perfect");
-    if (is_aurora) {
-      group.comment =
-          "shared storage; failover in under 60 s, often under 30 s (Aurora User Guide)";
-      group.settings.emplace_back("failover", "30s (15s..60s)");
-    } else if (database.kind == DatabaseKind::rds_instance) {
-      group.comment = "multi_az: failover typically in 60 to 120 s (RDS User Guide)";
-      group.settings.emplace_back("failover", "uniform(60s 120s)");
-      group.settings.emplace_back("replication", "{mode: synchronous, degrade_after: 5s}");
-    } else {
-      group.comment = "Multi-AZ DB cluster: failover typically in under 35 s (RDS User Guide)";
-      group.settings.emplace_back("failover", "35s");
-      group.settings.emplace_back("replication", "{mode: synchronous, acknowledged_by: 1}");
+    const bool has_volumes = !is_aurora && !database.is_cache();
+    const DraftEntry nodes = add_nodes(database.name, count,
+                                       is_aurora     ? "aurora-instance"
+                                       : has_volumes ? "rds-instance"
+                                                     : "host",
+                                       placement, database.address);
+    if (database.risks_deletion) add_to_deletion_domain(nodes, database.name, placement.zones);
+    const DataStore* const store = database.store();
+    if (store == nullptr && !has_volumes) {
+      add_group(database.name, "active_active", {numbered(database.name, count)});
+      return;
+    }
+    GroupSettings group = group_of_store(store, {.members = count, .settings = database.settings});
+    // RDS User Guide, "Restoring a DB instance to a specified time": logs go to S3 every 5 min.
+    if (has_volumes && database.has_backups)
+      group.set("backup", "{every: 5min, restore: 1h, by: indestructible}");
+    add_store_group(database.name, {numbered(database.name, count)}, std::move(group));
+    if (store != nullptr)
+      draft_.custom_groups.back().comment = fmt::format("{}: {}", store->name, store->source);
+  }
+
+  /// Replaces the last range of components, because `spread` allows no second domain.
+  void add_to_deletion_domain(DraftEntry nodes, const std::string& name,
+                              const std::vector<std::string>& zones) {
+    const DraftEntry domain = accidental_deletion_domain();
+    if (draft_.custom_domains.empty()) draft_.custom_domains.push_back(domain);
+    draft_.custom_components.pop_back();
+    for (std::size_t i = 0; i < zones.size(); ++i) {
+      nodes.name = fmt::format("{}-{}", name, i + 1);
+      nodes.settings.back().second = fmt::format("[{}, {}]", zones[i], domain.name);
+      draft_.custom_components.push_back(nodes);
     }
   }
 
@@ -259,6 +290,10 @@ class TopologyWriter {
       if (has_separate_process(backend)) steps.push_back(backend.name + "-process");
     }
     for (const std::size_t index : service.databases) needed.push_back(in_.databases[index].name);
+    // A group with shards must be a step of its own.
+    const auto has_shards = [&](const std::string& name) { return sharded_groups_.contains(name); };
+    std::ranges::copy_if(needed, std::back_inserter(path), has_shards);
+    std::erase_if(needed, has_shards);
     if (needed.size() > 1)
       needed = {wrap_flow_line(fmt::format("all: [{}]", join(needed, ", ")), 10)};
     append(path, needed);
@@ -272,6 +307,7 @@ class TopologyWriter {
   std::map<std::size_t, const Backend*> backend_of_balancers_;           ///< the first of them
   std::map<std::string, std::set<std::string>> zones_by_region_;
   std::set<std::string> used_types_;
+  std::set<std::string> sharded_groups_;
 };
 
 }  // namespace

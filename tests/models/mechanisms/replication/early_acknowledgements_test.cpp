@@ -1,6 +1,7 @@
 // Tests the writes that are acknowledged before they are on disk or on another member, and those
 // that reach a database as a dependency.
 #include <string>
+#include <vector>
 
 #include <fmt/format.h>
 
@@ -118,14 +119,15 @@ TEST(EarlyAcknowledgements, AgreeWithTheExactSolution) {
       ", backup: {every: exponential(mean=1min), restore: exponential(mean=1min)}";
   const std::string election = "policy: quorum, election: {delay: {takes: exponential(mean=12s)";
   const std::string recovery = ", recovery: exponential(mean=1min)";
-  for (const std::string& keys :
-       {"policy: primary_replica, detection: {delay: {down: exponential(mean=1min)}}, "
-        "stale_promotion: at_once, replication: {disk_lag: exponential(mean=30s), " +
-            lag + "}",
-        election + ", steps_down_after: exponential(mean=10s)}}, write_quorum: 1, replication: {" +
-            lag + "}" + recovery,
-        election + "}}, replication: {disk_lag: exponential(mean=30s)}" + recovery,
-        "policy: multi_primary, replication: {conflicts: 20 %, " + lag + "}"}) {
+  const std::vector<std::string> groups = {
+      "policy: primary_replica, detection: {delay: {down: exponential(mean=1min)}}, "
+      "stale_promotion: at_once, replication: {disk_lag: exponential(mean=30s), " +
+          lag + "}",
+      election + ", steps_down_after: exponential(mean=10s)}}, write_quorum: 1, replication: {" +
+          lag + "}" + recovery,
+      election + "}}, replication: {disk_lag: exponential(mean=30s)}" + recovery,
+      "policy: multi_primary, replication: {conflicts: 20 %, " + lag + "}"};
+  for (const std::string& keys : groups) {
     const SimulatedTopology simulated =
         run_topology(fmt::format(R"(nines: 1
 domains: {{rack: {{failures: {{power: {{mttf: 3d, mttr: 1min}}}}}}}}

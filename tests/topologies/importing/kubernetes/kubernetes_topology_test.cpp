@@ -176,11 +176,29 @@ TEST(KubernetesPlacement, WarnsAboutRulesThatItCannotSimulate) {
 TEST(KubernetesPlacement, KeepsAPodWithAVolumeInItsZone) {
   const App db{.name = "db", .replicas = 2, .kind = "StatefulSet", .pod = kVolumeClaim};
   expect_topology_has(import_manifests(db.yaml(), {.node_count = 6}),
-                      {"hosts: [node-1, node-4], first_host: node-1",
-                       "hosts: [node-2, node-5], first_host: node-2"});
+                      {"hosts: [node-1, node-4, node-spare-1], first_host: node-1",
+                       "hosts: [node-2, node-5, node-spare-2], first_host: node-2"});
   expect_topology_has(
-      import_manifests(db.yaml()),
-      {R"(db-[0..1]: {kind: node, type: pinned-pod, runs_on: {hosts: "node-[1..2]"}})"});
+      import_manifests(db.yaml() + node("w1", in_zone("a")) + node("w2", in_zone("b"))),
+      {"db-[0..1]: {kind: node, type: pinned-pod}"});
+}
+
+TEST(KubernetesPlacement, KeepsListedPodsWithTheirOwnClaimsOnTheirNodes) {
+  std::string text;
+  for (const int n : {1, 2}) {
+    text += node(fmt::format("w{}", n), in_zone(fmt::format("z{}", n)));
+    text += fmt::format(R"(---
+apiVersion: v1
+kind: Pod
+metadata: {{name: pg-{0}, ownerReferences: [{{kind: Cluster, name: pg}}]}}
+spec:
+  nodeName: w{0}
+  containers: [{{name: main, image: ghcr.io/cloudnative-pg/postgresql}}]
+  volumes: [{{name: data, persistentVolumeClaim: {{claimName: pg-{0}}}}}]
+)",
+                        n);
+  }
+  expect_topology_has(import_manifests(text), {"hosts: w1", "hosts: w2", "primary_replica"});
 }
 
 std::string five_listed_nodes() {
@@ -237,7 +255,7 @@ TEST(KubernetesClusters, AreRecognisedByTheirImage) {
   expect_topology_has(import_with("quay.io/coreos/etcd:v3.5.9"),
                       {"policy: quorum", "writes: 10/s"});
   expect_topology_has(import_with("confluentinc/cp-zookeeper:7"), {"policy: quorum"});
-  expect_topology_has(import_with("bitnami/kafka:3"), {"in_sync_set", "min_replicas: 1"});
+  expect_topology_has(import_with("bitnami/kafka:3"), {"shards: 3", "replicas: 1"});
   expect_topology_has(import_with("ghcr.io/zalando/spilo-16:3"), {"process_ends: 5min"});
   expect_topology_has(import_with("redis:7", "{name: sentinel, image: 'redis:7'}"),
                       {"misses: 31", "quorum: true"});
@@ -264,7 +282,7 @@ TEST(KubernetesNames, NeverCollideOrMatchAnotherPattern) {
   ASSERT_TRUE(loaded.topology);
   EXPECT_EQ(loaded.topology->services.size(), names.size());
   for (const TopologyGroup& group : loaded.topology->groups)
-    EXPECT_EQ(group.members.size(), group.name == "nodes" ? 3U : 2U) << group.name;
+    EXPECT_EQ(group.members.size(), group.name == "nodes" ? 6U : 2U) << group.name;
 }
 
 TEST(KubernetesLimits, RejectTooManyPodsAndAcceptHugeProbeTimes) {
@@ -480,16 +498,14 @@ TEST(KubernetesImport, OfRandomClustersLoadsWithAllChangesAndIgnoresTheOrderOfDo
 }
 
 TEST(KubernetesRemainingRisks, NameAPodThatWaitsOutDrainsAndTheRemedy) {
-  const auto risks = [](const std::string& text, const ImportOptions& options = {}) {
-    return join(import_manifests(text, options).remaining_risks, "\n", &Message::english);
+  const auto risks = [](const std::string& text) {
+    return join(import_manifests(text).remaining_risks, "\n", &Message::english);
   };
   const std::string store = App{.name = "store", .pod = kVolumeClaim}.yaml();
-  EXPECT_TRUE(risks(store).starts_with("store waits out every node drain"));
-  EXPECT_NE(risks(store).find("`--nodes 6`"), std::string::npos);
-  EXPECT_NE(risks(store, {.zone_count = 4}).find("`--nodes 8`"), std::string::npos);
-  EXPECT_NE(risks(store + node("w1", in_zone("a")) + node("w2", in_zone("b"))).find("second node"),
-            std::string::npos);
-  EXPECT_EQ(risks(store, {.node_count = 6}).find("drain"), std::string::npos);
+  const std::string listed = risks(store + node("w1", in_zone("a")) + node("w2", in_zone("b")));
+  EXPECT_TRUE(listed.starts_with("store waits out every node drain"));
+  EXPECT_NE(listed.find("second node"), std::string::npos);
+  EXPECT_EQ(risks(store).find("drain"), std::string::npos);
   const App spread{.name = "store", .replicas = 3, .kind = "StatefulSet", .pod = kVolumeClaim};
   EXPECT_EQ(risks(spread.yaml()).find("drain"), std::string::npos);
 }

@@ -198,9 +198,9 @@ TEST(ManifestDependencies, FindsTheNeededServicesThatLostTheirPods) {
   EXPECT_FALSE(tells({no_reports}, "not even those"));
 }
 
-TEST(ManifestDependencies, SaysThatAMetricsProxyIsUsuallyOptional) {
+TEST(ManifestDependencies, LeavesOutAMetricsProxyAndSaysSo) {
   EXPECT_TRUE(tells(read(web({env("METRICS_HOST", "telegraf")}) + app("telegraf")),
-                    "usually optional: telegraf"));
+                    "do not need monitoring (telegraf)"));
 }
 
 TEST(ManifestDependencies, WithoutRemovesADependencyAndWhatOnlyItNeeds) {

@@ -139,11 +139,10 @@ TEST(ManifestObjects, PutsObjectsWithoutANamespaceBesideTheOthers) {
 }
 
 TEST(ManifestObjects, ListsObjectsOfOperatorsButNotHarmlessOnes) {
-  const Reading reading =
-      read(web() + object("postgresql.cnpg.io/v1", "Cluster", "pg", "spec: {}") +
-           object("serving.knative.dev/v1", "Service", "fn", "spec: {}") +
-           object("batch/v1", "Job", "migrate", "spec: {}") +
-           object("v1", "Secret", "keys", "data: {not even: yaml"));
+  const Reading reading = read(web() + object("example.org/v1", "Cluster", "pg", "spec: {}") +
+                               object("serving.knative.dev/v1", "Service", "fn", "spec: {}") +
+                               object("batch/v1", "Job", "migrate", "spec: {}") +
+                               object("v1", "Secret", "keys", "data: {not even: yaml"));
   EXPECT_EQ(join(reading.result.summary.not_read, "; ", &Message::english),
             "pg (kind Cluster); fn (kind Service)");
 }

@@ -233,7 +233,7 @@ TEST(TerraformResources, SimulatesEachKindOfDatabase) {
   TestPlan plan = new_shop().set("aws_db_instance.orders",
                                  R"({"multi_az": true, "availability_zone": "eu-north-1b"})");
   EXPECT_TRUE(has(topology_of(plan.first_plan()),
-                  "type: host, domain: {spread: [eu-north-1b, eu-north-1a]}"));
+                  "type: rds-instance, domain: {spread: [eu-north-1b, eu-north-1a]}"));
   TestPlan aurora = with_aurora(new_shop());
   aurora.add("aws_rds_cluster_instance.orders[1]", "{}",
              {{"cluster_identifier", {"aws_rds_cluster.orders.id"}}});
@@ -267,9 +267,8 @@ TEST(TerraformResources, ReportsWhatChangesTheAnswerButIsNotSimulated) {
       .add("aws_lb.shop", "{}", {{"subnets", {"aws_subnet.net[0].id"}}});
   const std::string messages = messages_of(plan.first_plan());
   for (const char* expected :
-       {"Not read aws_db_instance.reports (read replica", "Not read 2 × aws_nat_gateway",
-        "the weights of 'aws_lb_listener.https'",
-        "Not read aws_elasticache_replication_group.cache",
+       {"An operator promotes a read replica: orders-db", "Not read 2 × aws_nat_gateway",
+        "the weights of 'aws_lb_listener.https'", "1 ElastiCache cluster",
         "runs in 'aws_lb_target_group.functions'",
         "'multi_az' of 'aws_db_instance.orders' is known only after the apply",
         "the tasks of 'aws_ecs_service.api' run on EC2",

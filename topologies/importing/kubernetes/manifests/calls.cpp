@@ -6,39 +6,13 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/importing/kubernetes/manifests/addresses.hpp"
+#include "topologies/importing/kubernetes/manifests/known_images.hpp"
+#include "topologies/importing/kubernetes/manifests/operators.hpp"
 #include "topologies/importing/kubernetes/manifests/pod_spec.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines::kubernetes::manifests {
 namespace {
-
-/// A ConfigMap in a volume.
-struct Mount {
-  Field reference = {};
-  Names keys = {};  ///< the files that the containers see; empty: all
-};
-
-std::vector<Mount> mounted_config_maps(const Field& pod_spec) {
-  std::map<std::string, Names> sub_paths;  // by volume; "" if a container mounts all of it
-  for (const Field& container : all_containers(pod_spec)) {
-    for (const Field& mount : container["volumeMounts"].items())
-      sub_paths[mount["name"].text()].insert(mount["subPath"].text());
-  }
-  std::vector<Mount> mounts;
-  for (const Field& volume : pod_spec["volumes"].items()) {
-    std::vector<Field> sources = volume["projected"]["sources"].items();
-    sources.push_back(volume);
-    for (const Field& source : sources) {
-      if (!source["configMap"]) continue;
-      Mount& mount = mounts.emplace_back(Mount{source["configMap"]});
-      for (const Field& item : mount.reference["items"].items())
-        mount.keys.insert(item["key"].text());
-      const Names& paths = sub_paths[volume["name"].text()];
-      if (mount.keys.empty() && !paths.contains("")) mount.keys = paths;
-    }
-  }
-  return mounts;
-}
 
 bool may_hold_address(const std::string& variable) {
   const KeyMeaning meaning = meaning_of_key(variable);
@@ -55,8 +29,10 @@ struct Place {
 
 class CallFinder {
  public:
-  CallFinder(const Objects& objects, const Network& network)
+  CallFinder(const Objects& objects, const Network& network, const ImportOptions& options)
       : objects_(objects), network_(network) {
+    for (const AddressVariable& address : options.earlier_addresses)
+      earlier_addresses_.emplace(address.workload, &address);
     for (const Controller& controller : network.controllers()) {
       Names imported;
       for (const Field& container : all_containers(controller.pod_spec)) {
@@ -70,6 +46,7 @@ class CallFinder {
 
   Calls find(const Controller& controller) {
     namespace_ = controller.workload.namespace_name;
+    caller_ = controller.workload.name;
     for (const Field& container : controller.pod_spec["containers"].items())
       scan_container(container, Sign::address);
     for (const Field& container : controller.pod_spec["initContainers"].items())
@@ -79,6 +56,7 @@ class CallFinder {
       // Most mounted Secrets are certificates.
       if (has_any_text(volume["secret"]["secretName"].text(), {"conf", "env", "settings"}))
         found_.has_secret_addresses = true;
+      add_call_by_secret(volume["secret"]["secretName"], false);
     }
     return std::exchange(found_, {});
   }
@@ -100,12 +78,45 @@ class CallFinder {
     return data->second;
   }
 
+  /// Adds a call if the Secret is an operator's or, if it `has_address`, has a data store's name.
+  void add_call_by_secret(const Field& secret, bool has_address) {
+    const std::string name = secret.text();
+    if (name.empty()) return;
+    for (const std::string& host : {service_of_operator_secret(name), has_address ? name : ""}) {
+      const auto target = host.empty() ? std::nullopt : network_.resolve(host, namespace_);
+      if (!target || network_.services()[target->service].service.workloads.empty()) continue;
+      const Controller& callee =
+          network_.controllers()[network_.services()[target->service].service.workloads[0]];
+      if (host == name ? runs_data_store(callee.workload) : callee.operated.has_value()) {
+        found_.calls.push_back(
+            {target->service, Sign::secret, {}, "Secret " + secret.name(), secret.origin()});
+      }
+    }
+  }
+
+  /// Keeps the calls of an earlier version of the files whose variable now comes from a Secret.
+  void add_calls_in_secrets(const Field& container, const Variables& variables) {
+    const bool imports_secret =
+        std::ranges::any_of(container["envFrom"].items(),
+                            [](const Field& it) { return static_cast<bool>(it["secretRef"]); });
+    for (auto [it, end] = earlier_addresses_.equal_range(caller_); it != end; ++it) {
+      const AddressVariable& earlier = *it->second;
+      const auto value = variables.find(earlier.variable);
+      if (value == variables.end() ? !imports_secret : value->second != "$") continue;
+      if (const auto target = network_.resolve(earlier.service, namespace_)) {
+        found_.calls.push_back(
+            {target->service, Sign::address, {}, "env " + earlier.variable, container.origin()});
+      }
+    }
+  }
+
   /// Returns the value of an item of `env`, or nullopt if the files do not have it.
   std::optional<std::string> value_of(const Field& variable, const Variables& earlier) {
     const Field source = variable["valueFrom"];
     const bool may_matter = may_hold_address(variable["name"].text());
     if (source["secretKeyRef"]) {
       if (may_matter) found_.has_secret_addresses = true;
+      add_call_by_secret(source["secretKeyRef"]["name"], may_matter);
       return "$";
     }
     if (const Field reference = source["configMapKeyRef"]) {
@@ -130,6 +141,7 @@ class CallFinder {
     // Container in k8s.io/api/core/v1/types.go: the last source wins, and `env` wins over all.
     for (const Field& source : container["envFrom"].items()) {
       if (source["secretRef"]) found_.has_secret_addresses = true;
+      add_call_by_secret(source["secretRef"]["name"], false);
       const Field reference = source["configMapRef"];
       const bool is_shared = importer_counts_[{namespace_, reference["name"].name()}] > 1;
       for (const auto& [key, value] : config_data(reference, true)) {
@@ -144,6 +156,7 @@ class CallFinder {
     for (const auto& [name, value] : variables) {
       for (const Address& address : find_addresses(value, name)) add(address, places[name]);
     }
+    add_calls_in_secrets(container, variables);
     std::vector<std::string> words = container["command"].texts();
     append(words, container["args"].texts());
     const char* key = container["args"] ? "args" : "command";
@@ -204,55 +217,44 @@ class CallFinder {
   std::map<std::pair<std::string, std::string>, int> importer_counts_;  ///< users of `envFrom`
   std::map<const Object*, ConfigData> config_data_;
   std::map<const Field*, std::vector<Address>> file_addresses_;
+  std::multimap<std::string, const AddressVariable*> earlier_addresses_;  ///< by workload
   std::string namespace_;
+  std::string caller_;
   Calls found_;
 };
 
-/// Returns the number that ends the first line with `keyword`.
-std::optional<int> number_after(std::string_view text, std::string_view keyword) {
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    std::string_view line = text.substr(begin, end - begin);
-    begin = end + 1;
-    if (!has_text(line, keyword) || line.find('#') < line.find(keyword)) continue;
-    line = line.substr(0, line.find_last_not_of(" \t\r\"'") + 1);
-    if (const std::optional<int> number = parse_digits(line.substr(line.rfind(' ') + 1)))
-      return number;
+/// A declared dependency names a Service, or a workload that has one.
+void add_declared_calls(const Network& network, const Workload& caller, Calls& found,
+                        Messages& messages) {
+  for (const std::string& name : caller.corrections.dependencies) {
+    std::optional<std::size_t> service;
+    if (const auto target = network.resolve(fold_text(name), caller.namespace_name))
+      service = target->service;
+    for (std::size_t w = 0; !service && w < network.controllers().size(); ++w) {
+      if (is_named(network.workload(w), name) && !network.services_of(w).empty())
+        service = network.services_of(w).front();
+    }
+    if (service) {
+      found.calls.push_back({*service, Sign::address, {}, "nines/depends-on", caller.origin, true});
+    } else {
+      messages.warn(caller.origin, "'nines/depends-on' names {}, which has no Service in the files",
+                    is_printable_name(name) ? name : "?", "the answer is too good without it");
+    }
   }
-  return std::nullopt;
 }
 
 }  // namespace
 
-std::vector<Calls> find_calls(const Objects& objects, const Network& network) {
-  CallFinder finder(objects, network);
+std::vector<Calls> find_calls(const Objects& objects, const Network& network,
+                              const ImportOptions& options, Messages& messages) {
+  CallFinder finder(objects, network, options);
   std::vector<Calls> calls;
-  for (const Controller& controller : network.controllers())
+  for (const Controller& controller : network.controllers()) {
     calls.push_back(finder.find(controller));
+    add_declared_calls(network, controller.workload, calls.back(), messages);
+  }
   add_network_policy_calls(objects, network, calls);
   return calls;
-}
-
-std::optional<int> find_sentinel_down_after_ms(const Objects& objects,
-                                               const Controller& controller) {
-  if (!runs_image(controller.workload, {"redis", "valkey", "keydb", "sentinel"}))
-    return std::nullopt;
-  for (const Field& container : controller.pod_spec["containers"].items()) {
-    for (const Field& variable : container["env"].items()) {
-      if (variable["name"].text().ends_with("SENTINEL_DOWN_AFTER_MILLISECONDS"))
-        return parse_digits(variable["value"].text());
-    }
-  }
-  for (const Mount& mount : mounted_config_maps(controller.pod_spec)) {
-    const Object* config_map = objects.find(Role::config_map, controller.workload.namespace_name,
-                                            mount.reference["name"].name());
-    if (config_map == nullptr) continue;
-    for (const auto& [key, file] : config_map->root["data"].entries()) {
-      if (const std::optional<int> ms = number_after(file.text(), "down-after-milliseconds"))
-        return ms;
-    }
-  }
-  return std::nullopt;
 }
 
 }  // namespace nines::kubernetes::manifests

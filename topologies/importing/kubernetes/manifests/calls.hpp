@@ -16,6 +16,7 @@ enum class Sign : unsigned char {
   init_container,
   shared_config_map,
   mounted_config_map,
+  secret,  ///< a Secret whose name is that of a data store, or one that its operator creates
   network_policy
 };
 
@@ -25,6 +26,7 @@ struct Call {
   std::string pod = {};       ///< set if it goes to one pod of the Service
   std::string evidence = {};  ///< see `Dependency::evidence`
   Origin origin = {};
+  bool is_declared = false;  ///< by an annotation
 };
 
 /// What the files say about the calls of one workload.
@@ -38,15 +40,12 @@ struct Calls {
 };
 
 /// Returns the calls of each workload of `network`, including those to itself.
-std::vector<Calls> find_calls(const Objects& objects, const Network& network);
+std::vector<Calls> find_calls(const Objects& objects, const Network& network,
+                              const ImportOptions& options, Messages& messages);
 
 /// Adds a call for each rule that admits named pods to the pods of one Service. A policy only
 /// permits traffic, so this skips what requests are known not to need: monitoring, and logins.
 void add_network_policy_calls(const Objects& objects, const Network& network,
                               std::vector<Calls>& calls);
-
-/// Returns `down-after-milliseconds` of Redis Sentinel from a mounted ConfigMap or a variable.
-std::optional<int> find_sentinel_down_after_ms(const Objects& objects,
-                                               const Controller& controller);
 
 }  // namespace nines::kubernetes::manifests

@@ -6,7 +6,10 @@
 #include "engine/base/lists.hpp"
 #include "topologies/importing/kubernetes/manifests/dependencies.hpp"
 #include "topologies/importing/kubernetes/manifests/entries.hpp"
+#include "topologies/importing/kubernetes/manifests/known_images.hpp"
 #include "topologies/importing/kubernetes/manifests/pod_spec.hpp"
+#include "topologies/importing/kubernetes/manifests/stores.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines::kubernetes {
 namespace manifests {
@@ -67,6 +70,59 @@ std::vector<DisruptionBudget> read_budgets(const Objects& objects, const Network
   return budgets;
 }
 
+void add_budgets_of_operators(const Network& network, std::vector<DisruptionBudget>& budgets) {
+  for (std::size_t w = 0; w < network.controllers().size(); ++w) {
+    const auto& [workload, operated] =
+        std::tie(network.workload(w), network.controllers()[w].operated);
+    const auto covers = [&](const DisruptionBudget& it) { return contains(it.workloads, w); };
+    if (operated && operated->has_budget && workload.replicas > 1 &&
+        std::ranges::none_of(budgets, covers))
+      budgets.push_back({workload.name, workload.origin, {w}, {}, "1"});
+  }
+}
+
+/// Notes the variables that hold addresses, and what their names say about their targets.
+void read_address_variables(Cluster& cluster, ImportResult& result) {
+  constexpr std::string_view kPrefix = "env ";
+  for (const Dependency& call : cluster.dependencies) {
+    if (!call.evidence.starts_with(kPrefix)) continue;
+    const std::string variable = call.evidence.substr(kPrefix.size());
+    const Service& service = cluster.services[call.service];
+    result.address_variables.push_back(
+        {cluster.workloads[call.workload].name, variable,
+         fmt::format("{}.{}.svc", fold_text(service.name), service.namespace_name)});
+    if (std::ranges::none_of(split_folded_words(variable), is_data_store_word)) continue;
+    for (const std::size_t w : service.workloads) cluster.workloads[w].is_called_as_store = true;
+  }
+}
+
+/// Lists the outages that the manifests themselves cause, which no run shows.
+void list_hazards(const Network& network, ImportResult& result) {
+  for (const Controller& controller : network.controllers()) {
+    const std::string& name = controller.workload.name;
+    if (controller.spec["strategy"]["type"].text() == "Recreate" &&
+        !holds_data(controller.workload)) {
+      result.hazards.push_back(
+          {"outage:" + name, fmt::format("each release of `{}` stops all its pods", name)});
+    }
+  }
+  for (const ServiceDetails& details : network.services()) {
+    std::vector<int> open;
+    for (const std::size_t w : details.service.workloads) {
+      for (const Container& container : network.workload(w).containers)
+        append(open, container.ports);
+    }
+    const std::vector<int>& targets = details.target_ports;
+    if (open.empty() || targets.empty() ||
+        std::ranges::find_first_of(targets, open) != targets.end())
+      continue;
+    result.hazards.push_back(
+        {"outage:" + details.service.name,
+         fmt::format("Service `{}` sends requests to no port that its pods declare",
+                     details.service.name)});
+  }
+}
+
 Node read_node(const Object& object, Messages& messages) {
   Node node{object.name, object.root.origin(), object.root["metadata"]["labels"].labels()};
   node.labels.emplace("kubernetes.io/hostname", node.name);
@@ -113,23 +169,31 @@ std::optional<Cluster> read_objects(const ImportOptions& options, ImportResult& 
 
   Cluster cluster;
   for (const Controller& controller : network.controllers()) {
-    cluster.workloads.emplace_back(controller.workload).sentinel_down_after_ms =
-        find_sentinel_down_after_ms(objects, controller);
+    cluster.workloads.push_back(controller.workload);
+    append(result.accepted_findings, controller.workload.corrections.accepted_findings);
   }
-  for (const ServiceDetails& details : network.services())
+  link_store_members(cluster.workloads);
+  list_other_data(objects, result, messages);
+  list_hazards(network, result);
+  for (const ServiceDetails& details : network.services()) {
     cluster.services.push_back(details.service);
+    append(result.accepted_findings, details.corrections.accepted_findings);
+  }
   cluster.budgets = read_budgets(objects, network, messages);
+  add_budgets_of_operators(network, cluster.budgets);
   for (const Object* node : objects.with_role(Role::node))
     cluster.nodes.push_back(read_node(*node, messages));
 
   // An optional dependency is still called, so it neither becomes an entry nor counts as missing.
-  std::vector<Calls> calls = find_calls(objects, network);
+  std::vector<Calls> calls = find_calls(objects, network, options, messages);
   cluster.entries = find_entries(objects, network, calls, options, messages);
   report_missing_calls(network, calls, cluster.entries, messages);
   result.removed_dependencies = remove_optional_calls(network, options, calls);
+  remove_unneeded_calls(network, cluster.entries, calls, messages);
   cluster.dependencies =
       choose_dependencies(network, calls, cluster.entries, public_hosts(objects), messages);
   if (messages.has_errors()) return std::nullopt;
+  read_address_variables(cluster, result);
   return cluster;
 }
 

@@ -4,9 +4,11 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "topologies/importing/common/corrections.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
 namespace nines::kubernetes {
@@ -82,6 +84,8 @@ struct Toleration {
   std::optional<int> seconds = {};  ///< nullopt: for ever
 };
 
+enum class StoreRole : unsigned char { member, replica, arbiter };
+
 /// A Deployment, StatefulSet, DaemonSet, or another controller of pods that keep running.
 struct Workload {
   std::string kind = {};
@@ -101,8 +105,17 @@ struct Workload {
   bool has_persistent_volume = false;  ///< a claim or cloud disk that attaches to one node
   bool has_shared_volume = false;      ///< a volume that many nodes mount, such as NFS
   bool has_host_data = false;          ///< it writes data to a `hostPath`
-  /// Settings of Redis Sentinel in a mounted ConfigMap: `down-after-milliseconds`.
-  std::optional<int> sentinel_down_after_ms = {};
+  bool has_own_volumes = false;        ///< each pod has its own claim
+  bool has_empty_dir = false;
+  std::set<std::string> volumes = {};  ///< the persistent ones: "claim at path"
+  Corrections corrections = {};
+  const DataStore* store = nullptr;  ///< null: any one replica can serve
+  StoreSettings store_settings = {};
+  StoreRole store_role = StoreRole::member;
+  std::optional<std::size_t> follows = {};  ///< of a replica or arbiter: the store's main workload
+  bool has_backups = false;
+  bool is_called_as_store = false;               ///< through a variable such as DB_HOST
+  bool risks_deletion = false;                   ///< only in the scenario of a review
   std::vector<std::string> pod_node_names = {};  ///< sorted `spec.nodeName` of its listed Pods
 };
 

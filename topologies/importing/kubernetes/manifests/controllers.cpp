@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "topologies/importing/kubernetes/manifests/pod_spec.hpp"
+#include "topologies/importing/kubernetes/manifests/stores.hpp"
 
 namespace nines::kubernetes::manifests {
 namespace {
@@ -48,6 +49,9 @@ class ControllerReader {
     for (auto& [id, controller] : controllers_) {
       std::ranges::sort(controller.workload.pod_node_names);
       list_missing_claims(controller);
+      controller.workload.volumes =
+          describe_persistent_volumes(controller.spec, controller.pod_spec);
+      read_store(objects_, controller);
       sorted.push_back(std::move(controller));
     }
     return sorted;
@@ -61,6 +65,7 @@ class ControllerReader {
                            pod["metadata"]["labels"].labels()};
     controller.pod_spec = pod["spec"];
     read_pod_spec(controller.pod_spec, objects_, controller.workload, messages_);
+    read_corrections(pod, id.name, controller.workload.corrections, messages_);
     return controller;
   }
 
@@ -113,6 +118,11 @@ class ControllerReader {
     workload.replicas = controller.spec["replicas"].integer(0, kMaxReplicas).value_or(1);
     for (const Field& claim : controller.spec["volumeClaimTemplates"].items())
       add_volume_claim(claim["spec"], workload, messages_);
+    controller.operated = object.operated;
+    workload.has_own_volumes = object.kind == "StatefulSet" || object.operated;
+    workload.has_backups = object.operated && object.operated->has_backups;
+    read_corrections(object.operated ? object.operated->resource : object.root, object.name,
+                     workload.corrections, messages_);
     if (object.kind == "DeploymentConfig")
       workload.pod_labels.emplace("deploymentconfig", object.name);
     const Field status = object.root["status"];
@@ -165,6 +175,10 @@ class ControllerReader {
           messages_.error(workload.origin, Message("Pod '{}' has no 'containers'", pod->name));
         // The scheduler wrote this pod's `nodeName`, and the other pods have theirs.
         if (owner) forget_node_of_pod(workload);
+        // Only the pods of these kinds come from one template, and so share their claims.
+        workload.has_own_volumes =
+            owner && !is_one_of(id.kind, {"Deployment", "ReplicaSet", "ReplicationController",
+                                          "Rollout", "DaemonSet"});
       }
       Controller& controller = controllers_[id];
       controller.listed_pod_labels.push_back(std::move(labels));

@@ -16,6 +16,7 @@ struct Controller {
   Field spec = {};  ///< missing if only its Pods are listed
   Field pod_spec = {};
   std::vector<Labels> listed_pod_labels = {};
+  std::optional<Operated> operated = {};
 };
 
 /// Returns the controllers sorted by namespace, name and kind, including those of 0 replicas.

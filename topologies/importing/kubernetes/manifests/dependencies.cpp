@@ -44,6 +44,8 @@ Message describe_sign(Sign sign) {
       return Message("a shared ConfigMap");
     case Sign::mounted_config_map:
       return Message("a mounted ConfigMap");
+    case Sign::secret:
+      return Message("the name of a Secret");
     case Sign::network_policy:
       return Message("a NetworkPolicy");
     case Sign::address:
@@ -132,12 +134,12 @@ class DependencyChooser {
     const Workload& target = network_.workload(service.workloads[0]);
     const std::string& name = best.pod.empty() ? service.name : target.name;
     if (best.sign != Sign::address) uncertain_[best.sign].insert(name);
-    if (is_monitoring(target) && !is_monitoring(network_.workload(caller)))
-      monitoring_.insert(name);
+
     const auto goes_to_same_pod = [&](const Call* call) {
       return call->sign > best.sign || call->pod == best.pod;
     };
-    if (!best.pod.empty() && target.replicas > 1 && std::ranges::all_of(calls, goes_to_same_pod)) {
+    if (!best.pod.empty() && target.replicas > 1 && target.store == nullptr &&
+        std::ranges::all_of(calls, goes_to_same_pod)) {
       messages_.warn(best.origin,
                      "an address names a single pod of {}, but nines lets any of its pods answer",
                      target.name, "the answer is too good if the caller needs that one pod");
@@ -147,10 +149,7 @@ class DependencyChooser {
   void state_assumptions() {
     messages_.assume(
         Message("Every request needs every dependency: --without NAME for one that is optional"));
-    if (!monitoring_.empty()) {
-      messages_.assume(Message("That includes monitoring, which is usually optional: {}",
-                               list_names(monitoring_)));
-    }
+
     for (const auto& [sign, targets] : uncertain_) {
       messages_.assume(Message("Uncertain, as only {} shows them: calls to {}", describe_sign(sign),
                                list_names(targets)));
@@ -163,7 +162,6 @@ class DependencyChooser {
   std::map<Sign, Names> uncertain_;
   std::map<std::string, Names> callers_of_unknown_;
   Names secret_users_;
-  Names monitoring_;
 };
 
 }  // namespace
@@ -175,7 +173,8 @@ void report_missing_calls(const Network& network, const std::vector<Calls>& call
   Names uncalled;
   for (std::size_t i = 0; i < calls.size(); ++i) {
     if (!is_reached[i]) {
-      if (!network.services_of(i).empty()) uncalled.insert(network.workload(i).name);
+      if (!network.services_of(i).empty() && network.workload(i).store_role == StoreRole::member)
+        uncalled.insert(network.workload(i).name);
       continue;
     }
     for (const Call& call : calls[i].calls) {
@@ -218,6 +217,33 @@ std::vector<std::string> remove_optional_calls(const Network& network, const Imp
     });
   }
   return removed;
+}
+
+void remove_unneeded_calls(const Network& network, const std::vector<Entry>& entries,
+                           std::vector<Calls>& calls, Messages& messages) {
+  const std::vector<bool> is_reached = reached_from(entries, network, calls);
+  Names monitoring;
+  for (std::size_t w = 0; w < calls.size(); ++w) {
+    const Workload& caller = network.workload(w);
+    std::erase_if(calls[w].calls, [&](const Call& call) {
+      const ServiceDetails& target = network.services()[call.service];
+      const std::vector<std::size_t>& workloads = target.service.workloads;
+      if (call.is_declared || workloads.empty() || contains(workloads, w)) return false;
+      const Workload& callee = network.workload(workloads[0]);
+      const auto names_it = [&](const std::string& it) {
+        return names_target(it, target, network);
+      };
+      if (target.corrections.is_optional || callee.corrections.is_optional ||
+          std::ranges::any_of(caller.corrections.optional_dependencies, names_it))
+        return true;
+      if (!is_monitoring(callee) || is_monitoring(caller)) return false;
+      if (is_reached[w]) monitoring.insert(target.service.name);
+      return true;
+    });
+  }
+  if (monitoring.empty()) return;
+  messages.assume(Message("Requests do not need monitoring ({}): `nines/depends-on` if they do",
+                          list_names(monitoring)));
 }
 
 std::vector<Dependency> choose_dependencies(const Network& network, const std::vector<Calls>& calls,

@@ -16,6 +16,10 @@ void report_missing_calls(const Network& network, const std::vector<Calls>& call
 std::vector<std::string> remove_optional_calls(const Network& network, const ImportOptions& options,
                                                std::vector<Calls>& calls);
 
+/// Removes the calls that annotations declare optional, and those to monitoring.
+void remove_unneeded_calls(const Network& network, const std::vector<Entry>& entries,
+                           std::vector<Calls>& calls, Messages& messages);
+
 /// Returns one dependency for each caller and set of workloads. An address in `own_hosts` leads
 /// back to an entry, and is therefore not listed as unknown.
 std::vector<Dependency> choose_dependencies(const Network& network, const std::vector<Calls>& calls,

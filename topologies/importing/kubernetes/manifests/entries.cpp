@@ -11,6 +11,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/known_images.hpp"
+#include "topologies/importing/kubernetes/manifests/stores.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines::kubernetes::manifests {
@@ -83,6 +84,14 @@ bool is_load_generator(const Workload& workload) {
                       {"loadgen", "load-gen", "loadtest", "load-test", "locust", "traffic-gen"});
 }
 
+/// True for what a chart installs beside a data store, and what no request passes through.
+bool only_assists_a_store(const Workload& workload) {
+  return workload.store_role != StoreRole::member ||
+         (workload.store == nullptr &&
+          has_any_text(workload.name + ":", {"injector:", "operator:", "exporter:", "webhook:",
+                                             "csi-provider:", "controller-manager:"}));
+}
+
 class EntryFinder {
  public:
   EntryFinder(const Objects& objects, const Network& network, Messages& messages)
@@ -115,6 +124,20 @@ class EntryFinder {
     if (!is_known) reject(word);
   }
 
+  void add_annotated() {
+    for (const Object* route : routes_) {
+      Corrections corrections;
+      read_corrections(route->root, route->name, corrections, messages_);
+      if (corrections.is_entry) add_route(*route);
+    }
+    for (std::size_t i = 0; i < network_.services().size(); ++i) {
+      if (network_.services()[i].corrections.is_entry) add_service(i, {});
+    }
+    for (std::size_t i = 0; i < network_.controllers().size(); ++i) {
+      if (network_.workload(i).corrections.is_entry) add(network_.workload(i), {{i}});
+    }
+  }
+
   void add_exposed() {
     for (const Object* route : routes_) {
       if (takes_outside_requests(*route)) add_route(*route);
@@ -135,7 +158,12 @@ class EntryFinder {
   }
 
   void add_uncalled(const std::vector<Calls>& calls) {
-    const auto stands_in_for_users = [&](std::size_t i) { return acts_as_user(i, calls[i]); };
+    const bool has_store = std::ranges::any_of(network_.controllers(), [](const Controller& it) {
+      return runs_data_store(it.workload) && !only_assists_a_store(it.workload);
+    });
+    const auto stands_in_for_users = [&](std::size_t i) {
+      return acts_as_user(i, calls[i]) || (has_store && only_assists_a_store(network_.workload(i)));
+    };
     std::vector<bool> is_called(calls.size());
     for (std::size_t caller = 0; caller < calls.size(); ++caller) {
       if (stands_in_for_users(caller)) continue;
@@ -294,7 +322,8 @@ std::vector<Entry> find_entries(const Objects& objects, const Network& network,
   EntryFinder finder(objects, network, messages);
   for (const std::string& word : options.entries) finder.add_named(word);
   if (options.entries.empty()) {
-    finder.add_exposed();
+    finder.add_annotated();
+    if (finder.empty()) finder.add_exposed();
     if (finder.empty()) finder.add_uncalled(calls);
   }
   return finder.finish();
@@ -318,6 +347,13 @@ void mark_reached(std::size_t start, const Network& network, const std::vector<C
     pending.pop_back();
     if (is_reached[caller]) continue;
     is_reached[caller] = true;
+    // The workloads of one store, which share a Service, need each other.
+    const DataStore* const store = network.workload(caller).store;
+    for (const std::size_t service : network.services_of(caller)) {
+      for (const std::size_t other : network.services()[service].service.workloads) {
+        if (store != nullptr && network.workload(other).store == store) pending.push_back(other);
+      }
+    }
     for (const Call& call : calls[caller].calls) {
       const std::vector<std::size_t>& targets = network.services()[call.service].service.workloads;
       if (!contains(targets, caller)) append(pending, targets);

@@ -29,6 +29,9 @@ class Field {
   const Origin& origin() const { return origin_; }
   bool is(YamlValue::Kind kind) const { return value_ != nullptr && value_->kind == kind; }
 
+  /// The field must not be missing.
+  const YamlValue& value() const { return *value_; }
+
   Field operator[](const char* key) const;
   std::vector<Field> items() const;
   std::vector<std::pair<std::string, Field>> entries() const;

@@ -16,6 +16,10 @@ struct KnownDataStore {
   Word word;
   Word probe_command = {};
 };
+constexpr auto kQueueWords =
+    std::to_array<Word>({"activemq", "artemis", "emqx", "kafka", "mosquitto", "nats", "pulsar",
+                         "rabbitmq", "redpanda"});
+constexpr auto kRedisWords = std::to_array<Word>({"dragonfly", "keydb", "redis", "valkey"});
 
 // The commands are the health checks that each product's manual or Helm chart uses.
 constexpr auto kKnownDataStores = std::to_array<KnownDataStore>({
@@ -55,6 +59,7 @@ constexpr auto kKnownDataStores = std::to_array<KnownDataStore>({
     {"mssql"},
     {"nats"},
     {"neo4j"},
+    {"openbao"},
     {"opensearch"},
     {"patroni"},
     {"percona"},
@@ -72,6 +77,7 @@ constexpr auto kKnownDataStores = std::to_array<KnownDataStore>({
     {"timescaledb"},
     {"vault"},
     {"weaviate"},
+    {"xtradb"},
     {"zookeeper"},
 });
 
@@ -80,6 +86,7 @@ constexpr auto kKnownDataStores = std::to_array<KnownDataStore>({
 constexpr std::array kDataStorePorts{2181, 2379, 1433, 1521, 3306,  4222,  5432, 5672,
                                      6379, 9042, 9092, 9200, 11211, 26257, 27017};
 constexpr int kZooKeeperPort = 2181;
+constexpr int kRedisPort = 6379;
 constexpr int kSentinelPort = 26379;
 
 /// Words that follow the product in the name of its image, as in "redis-stack-server".
@@ -120,7 +127,7 @@ Word product_word(const Container& container) {
   return words.empty() ? Word() : words.back();
 }
 
-const KnownDataStore* find_data_store(const Container& container) {
+const KnownDataStore* find_known_product(const Container& container) {
   const auto* const found =
       std::ranges::find(kKnownDataStores, product_word(container), &KnownDataStore::word);
   return found == kKnownDataStores.end() ? nullptr : found;
@@ -149,53 +156,86 @@ const Container& main_container(const Workload& workload) {
                                      : *std::ranges::min_element(workload.containers, {}, rank);
 }
 
-ClusterProduct cluster_product_of(const Workload& workload) {
-  if (workload.kind != "StatefulSet") return ClusterProduct::none;
+std::string product_of(const Workload& workload) {
   const Container& container = main_container(workload);
   const Word word = product_word(container);
-  if (word == "etcd" || container.program == "etcd") return ClusterProduct::etcd;
+  if (container.program == "etcd" || container.program == "patroni") return container.program;
   // The images of Kafka and Pulsar also contain ZooKeeper.
   const bool is_named_zookeeper = container.name.ends_with("zookeeper") &&
                                   (word == "kafka" || contains(container.ports, kZooKeeperPort));
-  if (word == "zookeeper" || word == "k8szk" || container.program.starts_with("zookeeper") ||
-      is_named_zookeeper)
-    return ClusterProduct::zookeeper;
-  if (word == "kafka") return ClusterProduct::kafka;
-  if (word == "patroni" || word == "spilo" || container.program == "patroni")
-    return ClusterProduct::patroni;
-  const bool has_sentinel =
-      !is_sentinel(container) && std::ranges::any_of(workload.containers, is_sentinel);
-  return (word == "redis" || word == "valkey") && has_sentinel ? ClusterProduct::redis_sentinel
-                                                               : ClusterProduct::none;
+  if (container.program.starts_with("zookeeper") || is_named_zookeeper) return "zookeeper";
+  return is_sentinel(container) ? "sentinel" : std::string(word);
 }
 
-const char* cluster_product_name(ClusterProduct product) {
-  constexpr std::array kNames{"none", "etcd", "ZooKeeper", "Redis Sentinel", "Patroni", "Kafka"};
-  return kNames[static_cast<std::size_t>(product)];
+std::vector<std::string> image_words(const Workload& workload) {
+  std::vector<std::string> words;
+  for (const Container& container : workload.containers) {
+    const Word image = container.image;
+    for (const Word part : {image, image.substr(0, image.rfind('/'))}) {
+      for (const Word word : words_of_name(part)) words.emplace_back(word);
+    }
+    if (is_sentinel(container)) words.emplace_back("sentinel");
+  }
+  return words;
 }
 
 bool runs_data_store(const Workload& workload) {
+  if (const auto& use = workload.corrections.data_use) return use != DataUse::none;
   const Container& container = main_container(workload);
-  if (find_data_store(container) != nullptr) return true;
+  if (workload.store != nullptr || find_known_product(container) != nullptr) return true;
   const auto is_data_port = [](int port) { return contains(kDataStorePorts, port); };
   return std::ranges::any_of(container.ports, is_data_port) &&
          !name_has_any(container.image, kProxyWords);
 }
+
+bool is_cache(const Workload& workload) {
+  if (const auto& use = workload.corrections.data_use) return use == DataUse::cache;
+  return product_of(workload) == "memcached" || workload.name.find("cache") != std::string::npos;
+}
+
+bool has_ephemeral_data(const Workload& workload) {
+  const Container& container = main_container(workload);
+  const bool is_redis = name_has_any(container.image, kRedisWords) ||
+                        contains(container.ports, kRedisPort) || is_sentinel(container);
+  return runs_data_store(workload) && !is_cache(workload) &&
+         (workload.corrections.data_use || !is_redis) &&
+         workload.store_role != StoreRole::arbiter && !workload.has_persistent_volume &&
+         !workload.has_shared_volume && !workload.has_host_data;
+}
+
+bool runs_queue(const Workload& workload) { return contains(kQueueWords, product_of(workload)); }
 
 bool runs_haproxy(const Workload& workload) {
   return product_word(main_container(workload)) == "haproxy";
 }
 
 bool holds_data(const Workload& workload) {
+  if (const auto& use = workload.corrections.data_use) return use != DataUse::none;
+  const std::vector<Word> words = words_of_name(workload.name);
+  const bool has_telling_name =
+      (workload.is_called_as_store || (!words.empty() && is_data_store_word(words.back()))) &&
+      !name_has_any(main_container(workload).image, kProxyWords);
   return workload.kind == "StatefulSet" || workload.has_persistent_volume ||
          workload.has_shared_volume || workload.has_host_data || runs_data_store(workload) ||
-         std::ranges::any_of(workload.containers, [](const Container& container) {
-           return find_data_store(container) != nullptr;
+         has_telling_name || std::ranges::any_of(workload.containers, [](const Container& it) {
+           return find_known_product(it) != nullptr;
          });
 }
 
+bool names_a_data_store(std::string_view text) {
+  return std::ranges::any_of(kKnownDataStores, [&](const KnownDataStore& store) {
+    return store.word.size() > 2 && text.find(store.word) != Word::npos;
+  });
+}
+
+bool is_data_store_word(std::string_view word) {
+  return contains(std::to_array<Word>({"datasource", "datastore", "jdbc", "pg", "pghost", "sql"}),
+                  word) ||
+         std::ranges::count(kKnownDataStores, word, &KnownDataStore::word) > 0;
+}
+
 std::string probe_command_for(const Container& container) {
-  const KnownDataStore* const store = find_data_store(container);
+  const KnownDataStore* const store = find_known_product(container);
   return store == nullptr || is_sentinel(container) ? "" : std::string(store->probe_command);
 }
 

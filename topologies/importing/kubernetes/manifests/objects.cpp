@@ -8,8 +8,10 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/documents.hpp"
+#include "topologies/importing/kubernetes/manifests/operators.hpp"
 
 namespace nines::kubernetes::manifests {
 namespace {
@@ -69,7 +71,7 @@ std::optional<Role> role_of(const std::string& kind, const std::string& group) {
     if (known.kind == kind && (known.group.empty() ? is_built_in : has_text(group, known.group)))
       return known.role;
   }
-  return std::nullopt;
+  return is_operator_kind(kind, group) ? std::optional(Role::operator_resource) : std::nullopt;
 }
 
 /// True for objects that neither run pods that serve requests nor change their path.
@@ -154,6 +156,21 @@ Objects::Objects(const std::vector<SourceText>& sources, Messages& messages) : m
   }
   fill_in_namespaces();
   drop_duplicates();
+  add_objects_of_operators();
+}
+
+// A listing of a running cluster may have these objects already.
+void Objects::add_objects_of_operators() {
+  std::vector<Object> added =
+      expand_operator_resources(with_role(Role::operator_resource), documents_, messages_);
+  std::erase_if(added, [&](const Object& object) {
+    const auto listed = std::ranges::lower_bound(objects_, identity_of(object), {}, identity_of);
+    if (listed == objects_.end() || identity_of(*listed) != identity_of(object)) return false;
+    listed->operated = object.operated;
+    return true;
+  });
+  append(objects_, added);
+  sort_stably(objects_, {}, identity_of);
 }
 
 void Objects::add(const Field& root, const std::string& list_kind,
@@ -183,16 +200,18 @@ void Objects::add(const Field& root, const std::string& list_kind,
     return;
   }
   const std::optional<Role> role = role_of(kind, group);
-  if (!role && is_harmless(kind, group)) return;
+  if (!role && is_harmless(kind, group) && kind != "CronJob") return;
   const Field metadata = root["metadata"];
   if (!metadata && !root["spec"] && (role || !has_text(group, "."))) {
     return messages_.error(root.origin(), "an object has no 'metadata'", kIncompleteHint);
   }
   if (!role) {
-    const std::string name = metadata["name"].text();
+    std::string name = metadata["name"].text();
+    if (name.empty() || !is_printable_name(name)) name = kind;
+    others_.push_back({Role::other, api_version, kind, name, {}, false, root});
+    if (kind == "CronJob") return;
     unknown_kinds_.insert(kind);
-    return messages_.not_read(!name.empty() && is_printable_name(name) ? name : kind,
-                              Message("kind {}", kind));
+    return messages_.not_read(name, Message("kind {}", kind));
   }
   const std::string name = metadata[metadata["name"] ? "name" : "generateName"].name();
   if (name.empty())

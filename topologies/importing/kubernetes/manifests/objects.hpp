@@ -21,7 +21,18 @@ enum class Role : unsigned char {
   network_policy,
   budget,
   autoscaler,
-  node
+  node,
+  operator_resource,  ///< stands for pods and Services, which are added as further objects
+  other,              ///< a CronJob, or of an unknown kind
+};
+
+/// What the resource of an operator says about its pods.
+struct Operated {
+  const DataStore* store = nullptr;
+  Field resource = {};
+  std::vector<Field> configuration = {};
+  bool has_backups = false;
+  bool has_budget = true;  ///< the operator lets a drain evict only one pod at a time
 };
 
 struct Object {
@@ -32,6 +43,7 @@ struct Object {
   std::string namespace_name = {};
   bool has_own_namespace = false;  ///< false: `namespace_name` is inferred
   Field root = {};
+  std::optional<Operated> operated = {};
 
   Field spec() const { return root["spec"]; }
 };
@@ -46,16 +58,20 @@ class Objects {
   /// Returns the objects sorted by namespace, name and kind.
   std::vector<const Object*> with_role(Role role) const;
   const Object* find(Role role, const std::string& namespace_name, const std::string& name) const;
+  /// Returns the objects of `Role::other`, which the two functions above leave out.
+  const std::vector<Object>& others() const { return others_; }
   const Names& unknown_kinds() const { return unknown_kinds_; }
 
  private:
   void add(const Field& root, const std::string& list_kind, const std::string& list_api_version);
   void fill_in_namespaces();
   void drop_duplicates();
+  void add_objects_of_operators();
 
   Messages& messages_;
   std::deque<YamlValue> documents_;  ///< the fields point into these
   std::vector<Object> objects_;
+  std::vector<Object> others_;
   Names unknown_kinds_;
 };
 

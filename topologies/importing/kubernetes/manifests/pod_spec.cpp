@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -212,6 +213,8 @@ void read_volumes(const Field& spec, const Objects& objects, Workload& workload,
         if (claim != nullptr && is_bound_to_local_volume(*claim, objects))
           warn_about_local_volume(claim->spec()["volumeName"], workload, messages);
       }
+      if (source == "emptyDir" && written.contains(volume["name"].text()))
+        workload.has_empty_dir = true;
       if (is_one_of(source, {"nfs", "cephfs", "azureFile", "glusterfs"}))
         workload.has_shared_volume = true;
       if (is_one_of(source, {"awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "cinder",
@@ -227,6 +230,53 @@ void read_volumes(const Field& spec, const Objects& objects, Workload& workload,
 }
 
 }  // namespace
+
+Names describe_persistent_volumes(const Field& spec, const Field& pod_spec) {
+  Labels claims;  // by the name of the volume
+  for (const Field& volume : pod_spec["volumes"].items()) {
+    for (const auto& [source, settings] : volume.entries()) {
+      if (source == "persistentVolumeClaim") {
+        claims[volume["name"].text()] = settings["claimName"].text();
+      } else if (source == "hostPath" ? may_hold_data(settings)
+                                      : has_any_text(source, {"nfs", "Disk", "BlockStore"})) {
+        claims[volume["name"].text()] = source;
+      }
+    }
+  }
+  for (const Field& claim : spec["volumeClaimTemplates"].items())
+    claims[claim["metadata"]["name"].text()] = claim["metadata"]["name"].text();
+  Names volumes;
+  for (const Field& container : pod_spec["containers"].items()) {
+    for (const Field& mount : container["volumeMounts"].items()) {
+      const auto claim = claims.find(mount["name"].text());
+      if (claim == claims.end() || mount["readOnly"].is_true()) continue;
+      volumes.insert(fmt::format("{} at {}", claim->second, mount["mountPath"].text()));
+    }
+  }
+  return volumes;
+}
+
+std::vector<Mount> mounted_config_maps(const Field& pod_spec) {
+  std::map<std::string, Names> sub_paths;  // by volume; "" if a container mounts all of it
+  for (const Field& container : all_containers(pod_spec)) {
+    for (const Field& mount : container["volumeMounts"].items())
+      sub_paths[mount["name"].text()].insert(mount["subPath"].text());
+  }
+  std::vector<Mount> mounts;
+  for (const Field& volume : pod_spec["volumes"].items()) {
+    std::vector<Field> sources = volume["projected"]["sources"].items();
+    sources.push_back(volume);
+    for (const Field& source : sources) {
+      if (!source["configMap"]) continue;
+      Mount& mount = mounts.emplace_back(Mount{source["configMap"]});
+      for (const Field& item : mount.reference["items"].items())
+        mount.keys.insert(item["key"].text());
+      const Names& paths = sub_paths[volume["name"].text()];
+      if (mount.keys.empty() && !paths.contains("")) mount.keys = paths;
+    }
+  }
+  return mounts;
+}
 
 Taint read_taint(const Field& taint) {
   return {taint["key"].text(), taint["value"].text(), taint["effect"].text()};

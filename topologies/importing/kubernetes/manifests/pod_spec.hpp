@@ -15,6 +15,16 @@ void read_pod_spec(const Field& spec, const Objects& objects, Workload& workload
 /// claim.
 void add_volume_claim(const Field& claim_spec, Workload& workload, Messages& messages);
 
+/// Returns each claim or disk with the path of its mount. `spec` is that of the controller.
+Names describe_persistent_volumes(const Field& spec, const Field& pod_spec);
+
+/// A ConfigMap in a volume.
+struct Mount {
+  Field reference = {};
+  Names keys = {};  ///< the files that the containers see; empty: all
+};
+std::vector<Mount> mounted_config_maps(const Field& pod_spec);
+
 /// Reads a taint of a node, or the same fields of a toleration.
 Taint read_taint(const Field& taint);
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "topologies/importing/kubernetes/manifests/pod_spec.hpp"
+#include "topologies/importing/kubernetes/manifests/stores.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines::kubernetes::manifests {
@@ -49,7 +50,7 @@ void select_workloads(const Object& object, const std::vector<Controller>& contr
   const auto select_stateful_sets = [&](const LabelSelector& selector, const auto& is_wanted) {
     selected = pods.select(object.namespace_name, selector);
     std::erase_if(selected, [&](std::size_t i) {
-      return controllers[i].workload.kind != "StatefulSet" || !is_wanted(controllers[i]);
+      return !controllers[i].workload.has_own_volumes || !is_wanted(controllers[i]);
     });
   };
   LabelSelector selector = object.spec()["selector"].label_map_selector();
@@ -98,6 +99,8 @@ ServiceDetails read_service(const Object& object) {
   if (!is_one_of(details.service.type, {"ClusterIP", "NodePort", "LoadBalancer", "ExternalName"}))
     spec["type"].reject("ClusterIP, NodePort, LoadBalancer or ExternalName");
   for (const Field& port : spec["ports"].items()) {
+    if (const auto target = parse_digits(port[port["targetPort"] ? "targetPort" : "port"].text()))
+      details.target_ports.push_back(*target);
     for (const char* key : {"port", "targetPort"}) {
       if (const std::optional<int> number = parse_digits(port[key].text()))
         details.ports.push_back(*number);
@@ -136,6 +139,7 @@ Network::Network(const Objects& objects, const ImportOptions& options, Messages&
     by_name_[{fold_text(object->name), fold_text(object->namespace_name)}] = services_.size();
     if (!object->has_own_namespace) inferred_namespace_ = object->namespace_name;
     ServiceDetails& details = services_.emplace_back(read_service(*object));
+    read_corrections(object->root, object->name, details.corrections, messages);
     if (details.service.type == "ExternalName") continue;
     select_workloads(*object, controllers_, pods, details);
     details.has_namesake = workload_names.contains({object->name, object->namespace_name});
@@ -238,7 +242,8 @@ std::optional<Network::Target> Network::resolve(const std::string& host,
 void Network::report_on_pods_of(std::size_t service, Messages& messages) const {
   const ServiceDetails& details = services_[service];
   const std::string& name = details.service.name;
-  if (details.is_matched_by_guess) {
+  if (details.is_matched_by_guess && !details.service.workloads.empty() &&
+      workload(details.service.workloads[0]).store == nullptr) {
     messages.warn(details.service.origin,
                   "the pods behind {} are chosen at run time; nines takes those of the StatefulSet",
                   name);

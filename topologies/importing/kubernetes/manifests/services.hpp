@@ -22,7 +22,9 @@ struct ServiceDetails {
   std::string only_pod = {};          ///< set if it selects one pod of a StatefulSet
   std::string external_name = {};
   const char* ignored_setting = nullptr;  ///< changes which pods get requests, but is not modelled
+  std::vector<int> target_ports = {};     ///< those that are given as numbers
   std::vector<int> ports = {};            ///< of the Service and of its pods
+  Corrections corrections = {};
 };
 
 /// The running workloads and the Services in front of them.

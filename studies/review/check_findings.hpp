@@ -1,0 +1,17 @@
+// The findings of `nines compare --check`: what may be harmful although no figure shows it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "topologies/importing/data_findings.hpp"
+#include "topologies/loading/lazily_compiled.hpp"
+
+namespace nines {
+
+/// Names each group that gains a single point of failure or, if none does, the further hosts and
+/// domains that become one.
+std::vector<CheckFinding> find_new_spofs(const LazilyCompiledTopology& baseline,
+                                         const LazilyCompiledTopology& design);
+
+}  // namespace nines
