@@ -224,11 +224,10 @@ std::vector<std::string> BackendToGroupTranslator::backup_members(
     return {names.begin() + 1, names.end()};
   }
   std::vector<std::string> backups;
-  for (const std::string& name : names) {
-    const auto found =
-        std::find_if(members.begin(), members.end(),
-                     [&](const ServerWithTopologyName& member) { return member.name == name; });
-    if (!only_backups && found->server->options.is_backup) backups.push_back(name);
+  std::set<std::string_view> seen;  // of servers with one address, the first counts
+  for (const ServerWithTopologyName& member : members) {
+    if (seen.insert(member.name).second && !only_backups && member.server->options.is_backup)
+      backups.push_back(member.name);
   }
   return backups;
 }

@@ -223,8 +223,9 @@ class HaproxyDraftBuilder {
   /// Returns the member names without duplicates, and warns if a machine is listed twice.
   std::vector<std::string> unique_member_names(const std::vector<ServerWithTopologyName>& members) {
     std::vector<std::string> names;
+    std::set<std::string_view> seen;
     for (const ServerWithTopologyName& member : members) {
-      if (std::ranges::find(names, member.name) == names.end()) {
+      if (seen.insert(member.name).second) {
         names.push_back(member.name);
       } else {
         warnings_.add(member.server->name.span,

@@ -32,6 +32,7 @@ ServerToComponentMapper::ServerToComponentMapper(const std::vector<HaproxyProxyS
                                                  TopologyDraft& draft, GroupedWarnings& warnings)
     : draft_(draft), warnings_(warnings) {
   for (const HaproxyProxySection& section : sections) {
+    if (is_database(section)) database_sections_.insert(&section);
     std::map<std::string, std::string> first_process;  // first `process_key` of each machine
     for (const HaproxyServer& server : section.servers) {
       if (router.section_listening_at(server) != nullptr || !server.receives_traffic()) continue;
@@ -68,11 +69,12 @@ std::string ServerToComponentMapper::find_or_add_component(const HaproxyProxySec
     return known->second;
   const std::string domain = is_process ? find_or_add_domain(machine) : "";
   std::string name = server.name.text;
-  if (draft_.unique_name(name) != name) name = fmt::format("{}-{}", section.name.text, name);
-  name = draft_.unique_name(name);
-  const DraftComponentType type = is_process             ? DraftComponentType::process
-                                  : is_database(section) ? DraftComponentType::database
-                                                         : DraftComponentType::server;
+  if (draft_.unique_name(name) != name)
+    name = draft_.unique_name(fmt::format("{}-{}", section.name.text, name));
+  const bool holds_database = database_sections_.contains(&section);
+  const DraftComponentType type = is_process       ? DraftComponentType::process
+                                  : holds_database ? DraftComponentType::database
+                                                   : DraftComponentType::server;
   draft_.components.push_back({name, type, domain});
   return component_by_key_[key] = name;
 }

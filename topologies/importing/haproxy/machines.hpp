@@ -33,6 +33,7 @@ class ServerToComponentMapper {
   std::string haproxy_failure_domain_;
   /// Hosts that run several processes; "" is HAProxy's own.
   std::set<std::string> multi_process_hosts_;
+  std::set<const HaproxyProxySection*> database_sections_;
   std::map<std::string, std::string> component_by_key_;  ///< component name by `component_key`
   std::map<std::string, std::string> domain_by_machine_;
 };
