@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
+#include <map>
 #include <numeric>
 
 namespace nines {
@@ -136,6 +137,22 @@ std::vector<double> request_share_by_pool(double requests_per_s,
   return shares;
 }
 
+/// The iteration takes milliseconds, and states that differ only in other groups repeat it.
+std::vector<double> cached_request_share_by_pool(double requests_per_s,
+                                                 const std::vector<PoolConnectionChain>& classes) {
+  constexpr std::size_t kMaxCachedResults = 4'096;
+  thread_local std::map<std::vector<double>, std::vector<double>> shares_by_arguments;
+  std::vector<double> arguments{requests_per_s};
+  for (const PoolConnectionChain& each : classes) {
+    arguments.insert(arguments.end(), {static_cast<double>(each.pool.size),
+                                       each.pool.connection_hold_time_s, each.pool.capacity_per_s});
+  }
+  if (shares_by_arguments.size() == kMaxCachedResults) shares_by_arguments.clear();
+  std::vector<double>& shares = shares_by_arguments[arguments];
+  if (shares.empty()) shares = request_share_by_pool(requests_per_s, classes);
+  return shares;
+}
+
 }  // namespace
 
 std::vector<double> failed_member_request_shares(double requests_per_s,
@@ -188,7 +205,7 @@ std::vector<double> failed_member_request_shares(double requests_per_s,
   }
   if (classes.size() == 1) return shares;
   const std::vector<double> class_shares =
-      request_share_by_pool(remaining * requests_per_s, classes);
+      cached_request_share_by_pool(remaining * requests_per_s, classes);
   for (std::size_t i = 0; i < shares.size(); ++i) {
     if (fails_after_s[i] >= healthy.connection_hold_time_s) continue;
     const auto each = find_class(fails_after_s[i]);
