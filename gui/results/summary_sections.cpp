@@ -153,7 +153,7 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
 
 bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot) {
   const std::uint64_t outage_count =
-      snapshot.result->outcome.summary.services[snapshot.service_index].outage_durations_s.count();
+      snapshot.result->outcome.summary.service(snapshot.service_index).outage_durations_s.count();
   return outage_count >= (snapshot.service_estimates().rare_event_runs > 0 ? 30U : 1U) &&
          snapshot.service_estimates().outage_duration_quantiles_s;
 }
@@ -162,7 +162,7 @@ double add_outage_durations_section(PaintedPage& page, PageColumn column,
                                     const DisplayedSimulationResult& snapshot) {
   constexpr std::size_t kMaxBinEdges = 5;
   const DurationsWithCensoring& durations =
-      snapshot.result->outcome.summary.services[snapshot.service_index].outage_durations_s;
+      snapshot.result->outcome.summary.service(snapshot.service_index).outage_durations_s;
   const RateReportingPeriod& basis = snapshot.result->estimates.rate_basis;
   const double median_s =
       snapshot.service_estimates().outage_duration_quantiles_s.value_or(Quantiles{}).p50.value;

@@ -177,7 +177,7 @@ struct RunsSummary final : BlockSummary {
   std::uint64_t runs_with_state_measures = 0;
   std::vector<ServiceSummary> services;
   /// If not empty: by service, the entry of `services` that holds its totals. Of equal shards, only
-  /// the first is then filled in. Only the summary of a block can be in this form.
+  /// the first is then filled in. Read them with `service`. A store cannot hold this form.
   std::vector<std::uint32_t> representatives;
   std::vector<GroupSummary> groups;
   VariableCostSummary costs;

@@ -188,9 +188,10 @@ void RunsSummary::copy_equal_services() {
 }
 
 void RunsSummary::merge(const RunsSummary& other) {
-  copy_equal_services();
+  if (runs == 0) representatives = other.representatives;
+  if (representatives != other.representatives) copy_equal_services();
   visit_fields(SummaryMerger{}, *this, other);
-  for (std::size_t i = 0; i < other.representatives.size(); ++i) {
+  for (std::size_t i = 0; representatives.empty() && i < other.representatives.size(); ++i) {
     if (other.representatives[i] != i) SummaryMerger{}(services[i], other.service(i));
   }
   outcomes.insert(outcomes.end(), other.outcomes.begin(), other.outcomes.end());

@@ -36,7 +36,7 @@ double cost_of_outage(const CompiledCosts& prices, const RunsSummary& summary, d
   double cost = 0.0;
   for (const double per_s : prices.downtime_cost_per_s) cost += per_s * outage_s;
   for (std::size_t s = 0; s < prices.failed_request_cost.size(); ++s) {
-    const double offered_per_s = summary.services[s].offered_requests / summary.total_simulated_s;
+    const double offered_per_s = summary.service(s).offered_requests / summary.total_simulated_s;
     if (prices.failed_request_cost[s] > 0)
       cost += prices.failed_request_cost[s] * offered_per_s * outage_s;
   }

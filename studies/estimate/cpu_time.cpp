@@ -17,8 +17,8 @@ double cpu_per_event_us(const System& system) {
 double estimated_cpu_s(const System& system, const RunsSummary& summary) {
   constexpr double kCpuPerRunOrOutage_us = 2.0;
   auto runs_and_outages = static_cast<double>(summary.runs);
-  for (const ServiceSummary& service : summary.services)
-    runs_and_outages += service.outage_counts.x;
+  for (std::size_t s = 0; s < summary.services.size(); ++s)
+    runs_and_outages += summary.service(s).outage_counts.x;
   return 1e-6 * (cpu_per_event_us(system) * static_cast<double>(summary.event_count) +
                  kCpuPerRunOrOutage_us * runs_and_outages);
 }

@@ -122,7 +122,10 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
   if (summary.runs == 0) return estimates;
   estimates.assumed_unobserved_outage_length_s = assumed_outage_length_s(system, summary);
   for (std::size_t i = 0; i < system.services.size(); ++i) {
-    estimates.services.push_back(estimate_service(system, campaign, summary, i, detail));
+    const std::size_t equal = summary.representatives.empty() ? i : summary.representatives[i];
+    estimates.services.push_back(equal == i ? estimate_service(system, campaign, summary, i, detail)
+                                            : estimates.services[equal]);
+    estimates.services.back().name = system.services[i].name;
   }
   std::map<std::size_t, std::size_t> group_positions;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {

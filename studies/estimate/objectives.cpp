@@ -109,7 +109,7 @@ void judge_per_window(const Campaign& campaign, const RunsSummary& summary,
   const auto met = [&](ViolationKind of_all, ViolationKind of_one) {
     return share_of_windows_met(
         campaign, summary.runs,
-        summary.services[static_cast<std::size_t>(service - services.begin())],
+        summary.service(static_cast<std::size_t>(service - services.begin())),
         is_for_all ? of_all : of_one);
   };
   slo.met_probability_with_requests.reset();
@@ -228,7 +228,7 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
   for (std::size_t s = 0; s < services.size(); ++s) {
     if (services[s].parent_service_index) continue;
     const std::string& name = services[s].name;
-    const ServiceSummary& sums = summary.services[s];
+    const ServiceSummary& sums = summary.service(s);
     add(targets.find(availability, name), runs_with_violation(ViolationKind::availability, sums),
         runs_with_violation(ViolationKind::availability_by_requests, sums));
     if (system.services[s].has_load)

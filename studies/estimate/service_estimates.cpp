@@ -166,7 +166,7 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
                                   const RunsSummary& summary, std::size_t service_index,
                                   EstimateDetail detail) {
   const CompiledService& compiled = system.services[service_index];
-  const ServiceSummary& service = summary.services[service_index];
+  const ServiceSummary& service = summary.service(service_index);
   const double confidence = campaign.confidence;
   const auto runs = static_cast<double>(summary.runs);
   const double span_s = summary.total_simulated_s / runs;  // length of one run

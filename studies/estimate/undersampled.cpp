@@ -287,7 +287,7 @@ void warn_of_undersampled_cut_sets(const Topology& topology, const System& syste
     const std::optional<StructuralAnalysis> structure = analyse_small_cut_sets(
         topology, system.services[s], fallible_component_count, campaign.interrupted);
     if (!structure || structure->was_interrupted) continue;
-    const ServiceSummary& observed = summary.services[s];
+    const ServiceSummary& observed = summary.service(s);
     CutSetDowntimePredictor::PredictedVsObservedDowntime gap =
         predictor.compare_with_runs(*structure, observed);
     service.are_all_causes_sampled = gap.is_downtime_explained;

@@ -25,7 +25,7 @@ constexpr double kQuickPlanCpuTime_s = 2.0;
 
 std::uint64_t count_nonzero_runs(const RunsSummary& summary, std::size_t service,
                                  ComparedMeasure measure) {
-  const ServiceSummary& s = summary.services[service];
+  const ServiceSummary& s = summary.service(service);
   switch (measure) {
     case ComparedMeasure::unavailability:
       return s.runs_with_downtime;

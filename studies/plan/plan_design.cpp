@@ -56,7 +56,7 @@ std::optional<MeasureBound> bound_on_failed_requests(const DesignResultAccumulat
                                                      std::size_t service,
                                                      const MeasureBound& bound) {
   const CampaignOutcome& outcome = design.outcome();
-  const ServiceSummary& summary = outcome.summary.services[service];
+  const ServiceSummary& summary = outcome.summary.service(service);
   const bool fails_while_up = summary.degraded_time.x > 0 ||
                               (design.per_block_means().uses_rare_event_blocks() &&
                                outcome.rare_event_summary->services[service].degraded_time.x > 0);

@@ -23,7 +23,7 @@ QuantileSketch::Bins outage_length_bins(const ServiceSummary& service) {
 std::optional<LongestOutages> find_longest_outages(const RunsSummary& summary,
                                                    const Estimates& estimates,
                                                    std::size_t service) {
-  const QuantileSketch::Bins bins = outage_length_bins(summary.services[service]);
+  const QuantileSketch::Bins bins = outage_length_bins(summary.service(service));
   double total_s = 0.0;
   for (const auto& bin : bins)
     total_s += QuantileSketch::bin_value(bin) * static_cast<double>(bin.second.count);

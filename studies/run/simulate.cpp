@@ -51,7 +51,7 @@ class CampaignResultBuilder {
     downtime_campaign.precision_measure = "unavailability";
     for (std::size_t s = 0; s < result_.convergence.size(); ++s) {
       const Estimate down_s =
-          estimate_precision_measure(system_, downtime_campaign, summary, summary.services[s]);
+          estimate_precision_measure(system_, downtime_campaign, summary, summary.service(s));
       result_.convergence[s].push_back(
           {static_cast<double>(summary.runs), map_decreasing(down_s, [&](double x) {
              return 1.0 - x / downtime_campaign.horizon_s;

@@ -126,7 +126,7 @@ bool reaches_precision(const System& system, const Campaign& campaign,
     const bool has_few_samples =
         service.rare_event_runs > 0
             ? service.effective_runs < kMinEffectiveRuns
-            : outcome.summary.services[s].runs_with_outage < kMinRunsWithOutage;
+            : outcome.summary.service(s).runs_with_outage < kMinRunsWithOutage;
     if (has_few_samples && !service.no_downtime_seen && !service.parent_service_index) return false;
   }
   if (is_outage_measure) drop_never_down_services(system, estimates);
@@ -191,6 +191,7 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
                summary.services,
                [&](const ServiceSummary& service) {
                  const auto s = static_cast<std::size_t>(&service - summary.services.data());
+                 if (&service != &summary.service(s)) return true;  // an equal shard is checked
                  if (service.runs_with_downtime == 0 && can_never_go_down(system, s)) return true;
                  return service.runs_with_outage >= kMinRunsWithOutage &&
                         is_narrow(estimate_precision_measure(system, campaign, summary, service));
@@ -208,9 +209,9 @@ double runs_for_default_precision(const System& system, const Campaign& campaign
   double runs = topology != nullptr
                     ? runs_to_clear_warnings(*topology, system, downtime_campaign, summary)
                     : 0.0;
-  for (const ServiceSummary& service : summary.services) {
+  for (std::size_t s = 0; s < summary.services.size(); ++s) {
     const double width_ratio = relative_half_width(estimate_precision_measure(
-                                   system, downtime_campaign, summary, service)) /
+                                   system, downtime_campaign, summary, summary.service(s))) /
                                kDefaultPrecision;
     runs = std::max(runs, static_cast<double>(summary.runs) * width_ratio * width_ratio);
   }

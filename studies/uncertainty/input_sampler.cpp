@@ -33,7 +33,7 @@ struct SimulatedInputSample final : BlockSummary {
       return MeanWithVariance{mean, variance / (runs - 1.0)};
     };
     const double span_s = summary.total_simulated_s / runs;
-    const ServiceSummary& sums = summary.services[service.index];
+    const ServiceSummary& sums = summary.service(service.index);
     unavailability.push_back(
         mean_per(span_s, sums.downtime_and_outage_sums, service.downtime_relative_variance));
     outages_per_year.push_back(mean_per(span_s / kYear_s, sums.outage_counts, 0.0));
@@ -170,9 +170,9 @@ InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, s
     const RunsSummary& summary = nominal_summary(*nominal, service.uses_rare_events);
     service.is_judged_by_requests = failed_requests_exceed_downtime(estimates.services[s]);
     service.downtime_relative_variance =
-        relative_variance_of_runs(summary.services[s].downtime_and_outage_sums, summary.runs);
+        relative_variance_of_runs(summary.service(s).downtime_and_outage_sums, summary.runs);
     service.failed_requests_relative_variance =
-        relative_variance_of_runs(summary.services[s].failed_requests, summary.runs);
+        relative_variance_of_runs(summary.service(s).failed_requests, summary.runs);
   }
 }
 

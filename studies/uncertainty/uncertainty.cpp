@@ -169,7 +169,7 @@ class RunsPerSampleChooser {
     for (std::size_t s = 0; s < pilot.services.size(); ++s) {
       const InputSampler::Service& service = sampler_.services()[s];
       const RunsSummary& summary = nominal_summary(nominal_, service.uses_rare_events);
-      if (!service.is_judged_by_requests && summary.services[service.index].runs_with_downtime == 0)
+      if (!service.is_judged_by_requests && summary.service(service.index).runs_with_downtime == 0)
         continue;
       const auto variance = variance_of_logarithms(service.main_measure(pilot.services[s]));
       const double growth =

@@ -65,9 +65,9 @@ class RareEventEstimateReplacer {
     if (!to.failed_requests_per_year) return;
     const ServiceSummary& branch_sums = branch_summary_.services[s];
     const RunsSummary& plain = outcome_.summary;
-    if (!(branch_sums.failed_requests.x > 0) && !(plain.services[s].failed_requests.x > 0)) return;
+    if (!(branch_sums.failed_requests.x > 0) && !(plain.service(s).failed_requests.x > 0)) return;
     set_failed_requests(estimate_per_year(branch_sums.failed_requests),
-                        plain.services[s].offered_requests * kYear_s / plain.total_simulated_s, to);
+                        plain.service(s).offered_requests * kYear_s / plain.total_simulated_s, to);
     if (is_legacy_block_without_forced_draws(branch_summary_)) return;
     to.failed_requests_by_cause = from.failed_requests_by_cause;
     to.minor_shares.failed_requests_by_cause = from.minor_shares.failed_requests_by_cause;

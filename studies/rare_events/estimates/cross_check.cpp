@@ -110,12 +110,12 @@ ImpactSums impact_sums_of(const System& system, const RunsSummary& summary,
                           std::size_t impact_index) {
   const ImpactIndexer impact_indexer(system);
   if (impact_indexer.is_downtime(impact_index)) {
-    return {summary.services[impact_index].downtime_and_outage_sums,
-            summary.services[impact_index].downtime_by_cause, summary.runs};
+    return {summary.service(impact_index).downtime_and_outage_sums,
+            summary.service(impact_index).downtime_by_cause, summary.runs};
   }
   if (impact_index < impact_indexer.lost_writes_index(0)) {
     const ServiceSummary& service =
-        summary.services[impact_index - impact_indexer.failed_requests_index(0)];
+        summary.service(impact_index - impact_indexer.failed_requests_index(0));
     ImpactSums sums{service.failed_requests, {}, summary.runs};
     if (service.extra_measure_sums.contains(kFailedRequestsByCause))
       sums.by_cause = service.extra_measure_sums.at(kFailedRequestsByCause);

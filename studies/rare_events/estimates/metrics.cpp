@@ -29,7 +29,7 @@ std::vector<RelatedMetrics> group_related_metrics(const System& system, const Ca
     if (!plain.services[s].failed_requests_per_year) continue;
     related.push_back({Kind::failed_requests, impact_indexer.failed_requests_index(s), s, name,
                        runs_per_year,
-                       summary.services[s].offered_requests / summary.total_simulated_s});
+                       summary.service(s).offered_requests / summary.total_simulated_s});
   }
   for (std::size_t g = 0, service_or_group_index = 0; g < system.groups.size(); ++g) {
     const CompiledGroup& group = system.groups[g];

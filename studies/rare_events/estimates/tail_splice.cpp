@@ -169,11 +169,11 @@ MissedByPlainRuns measure_missed_impact(const CampaignOutcome& outcome, std::siz
   const auto [excess, error] =
       BranchTail(outcome, impact_index).excess_over(std::max(sums.max_x - mean, 2.0 * mean));
   const std::size_t s = impact_index % plain.services.size();
-  const KeyedSums& plain_keyed = plain.services[s].extra_measure_sums;
+  const KeyedSums& plain_keyed = plain.service(s).extra_measure_sums;
   const KeyedSums& branch_keyed = branches.services[s].extra_measure_sums;
   double of_rare_causes = excess;  // losses have no breakdown by cause
   if (impact_index == s) {
-    of_rare_causes = missed_by_cause(outcome, plain.services[s].downtime_by_cut_set,
+    of_rare_causes = missed_by_cause(outcome, plain.service(s).downtime_by_cut_set,
                                      branches.services[s].downtime_by_cut_set);
   } else if (impact_index == s + plain.services.size() &&
              plain_keyed.contains(kFailedRequestsByCause) &&

@@ -132,7 +132,7 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
                                     std::size_t service) {
   const Localiser i18n(language);
   const ServiceEstimates& s = report.estimates.services[service];
-  const ServiceSummary& summary = report.outcome.summary.services[service];
+  const ServiceSummary& summary = report.outcome.summary.service(service);
   const auto runs = static_cast<double>(report.outcome.summary.runs);
   Chart chart;
   chart.file_stem = "downtime";
@@ -186,7 +186,7 @@ Chart make_outage_duration_chart(const RunReportData& report, Language language,
                                  std::size_t service) {
   const Localiser i18n(language);
   const ServiceEstimates& s = report.estimates.services[service];
-  const ServiceSummary& summary = report.outcome.summary.services[service];
+  const ServiceSummary& summary = report.outcome.summary.service(service);
   Chart chart;
   chart.file_stem = "outages";
   chart.title = i18n("Share of outages that last longer");

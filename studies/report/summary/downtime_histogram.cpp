@@ -47,7 +47,7 @@ DowntimeHistogram make_downtime_histogram(const RunReportData& report, Language 
   const std::optional<Objective> slo = report.campaign.measure_options.objectives.find(
       ObjectiveKind::availability,
       services[services[service].parent_service_index.value_or(service)].name);
-  const ServiceSummary& summary = report.outcome.summary.services[service];
+  const ServiceSummary& summary = report.outcome.summary.service(service);
   // Windows are not recorded for a request class.
   const bool is_per_window = slo && slo->window_s && summary.downtime_per_window_s.count() > 0;
   const QuantileSketch& downtimes_s =

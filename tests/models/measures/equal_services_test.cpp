@@ -48,6 +48,7 @@ std::size_t count_represented_services(const std::string& yaml) {
   RunsSummary expected_total = expected;
   total.merge(represented);
   expected_total.merge(expected);
+  total.copy_equal_services();
   EXPECT_EQ(serialize_summary(total), serialize_summary(expected_total));
   return static_cast<std::size_t>(std::ranges::count_if(
       represented.services, [](const ServiceSummary& sums) { return sums.offered_requests == 0; }));
