@@ -191,15 +191,18 @@ ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g, bool for_r
   } else if (group.shard && group.shard->key_placement) {
     needed.push_back(has_quorum_for_every_key(*group.shard->key_placement, members, required));
   } else {
-    needed.push_back(at_least(required, with_weights(members, function_.member_votes(g))));
+    needed.push_back(
+        at_least(required, with_weights(members, function_.member_votes(g, for_reads))));
   }
-  const MajorityRule majority = majority_rule(group, members.size());
-  std::vector<Input> voters = with_weights(members, majority.member_votes);
-  if (group.quorum_witness)
-    voters.push_back({is_usable({false, *group.quorum_witness}), majority.witness_votes});
-  needed.push_back(at_least(majority.required_votes, voters));
-  if (restricts_quorum_leaders(group))
-    needed.push_back(at_least(1, with_weights(members, votes_of_leaders(topology_, group))));
+  if (!for_reads || !(group.spec.reads.is(ReadTarget::any) || group.spec.read_quorum)) {
+    const MajorityRule majority = majority_rule(group, members.size());
+    std::vector<Input> voters = with_weights(members, majority.member_votes);
+    if (group.quorum_witness)
+      voters.push_back({is_usable({false, *group.quorum_witness}), majority.witness_votes});
+    needed.push_back(at_least(majority.required_votes, voters));
+    if (restricts_quorum_leaders(group))
+      needed.push_back(at_least(1, with_weights(members, votes_of_leaders(topology_, group))));
+  }
   for (const AnyOfDependency& clause : group.dependencies) {
     if (!function_.group_needs_network_path(clause)) needed.push_back(is_any_usable(clause));
   }

@@ -12,6 +12,7 @@
 #include "engine/base/interrupted.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/solve/loss_cut_sets.hpp"
+#include "topologies/structure/circuit_cut_sets.hpp"
 #include "topologies/structure/interchangeable.hpp"
 #include "topologies/structure/pool.hpp"
 #include "topologies/structure/shard_quorum.hpp"
@@ -131,6 +132,27 @@ std::optional<MinimalCutOrPathSets> find_cuts_of_pool(Pool pool, const IsAvailab
   return cuts;
 }
 
+/// Returns nullopt if the service is small, or does not suit this method.
+std::optional<MinimalCutOrPathSets> find_cuts_by_gate(const StructureFunction& function,
+                                                      const std::vector<BasicEvent>& elements,
+                                                      const IsAvailableFn& is_available,
+                                                      const StructuralAnalysisOptions& options) {
+  const std::size_t n = elements.size();
+  if (n < options.min_events_for_circuit_cut_sets || !ShardPrimaryMajorityChecker(function).empty())
+    return std::nullopt;
+  const std::size_t max_order = std::min(options.max_cut_order, n);
+  std::optional<std::vector<ElementSet>> sets = find_cuts_of_circuit(
+      function, components_by_element(elements), max_order, options.max_cut_or_path_sets);
+  if (!sets) return std::nullopt;
+  MinimalCutOrPathSets cuts{std::move(*sets), false, max_order};
+  try {
+    cuts.is_complete = max_order == n || is_cut_set_list_complete(n, is_available, cuts.sets);
+  } catch (const Interrupted&) {
+    cuts.was_interrupted = true;
+  }
+  return cuts;
+}
+
 /// A truncated list is filled by size, not by probability. Adds the cut sets among the elements
 /// that are down most often, since the most probable of the missing sets consist of those.
 void add_cuts_of_least_reliable(const std::vector<BasicEvent>& elements,
@@ -176,6 +198,7 @@ void find_minimal_sets(const StructureFunction& function, const StructuralAnalys
       pool ? unusable_votes_by_element(*pool) : std::vector<std::int64_t>{};
   std::optional<MinimalCutOrPathSets> cuts =
       pool ? find_cuts_of_pool(std::move(*pool), is_available, options) : std::nullopt;
+  if (!cuts) cuts = find_cuts_by_gate(function, elements, is_available, options);
   analysis.cut_sets = cuts ? std::move(*cuts)
                            : find_minimal_cuts(n, is_available, std::min(options.max_cut_order, n),
                                                options.max_cut_or_path_sets,

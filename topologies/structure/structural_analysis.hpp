@@ -34,6 +34,8 @@ struct StructuralAnalysisOptions {
   /// Groups of this size are analysed as pools (pool.hpp) where possible. Only speed depends on it.
   std::size_t min_pool_members_for_probabilities = 13;
   std::size_t min_pool_members_for_cut_sets = 65;
+  /// With this many basic events, cut sets are found gate by gate (circuit_cut_sets.hpp).
+  std::size_t min_events_for_circuit_cut_sets = 40;
   /// Lets the analyses of several services share one `TopologyStructureIndex`. Null: each builds
   /// its own.
   TopologyStructureIndexPtr wiring = {};
