@@ -119,7 +119,7 @@ if(NINES_BENCHMARKS)
   target_link_libraries(nines_study_bench PRIVATE nines_studies nines_test_paths)
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
-    "--benchmark_filter=small_1_year|simpy|pair_loop|kind/quorum|/12$|/30$")
+    "--benchmark_filter=small_1_year|beside/.*simpy|pair_loop|kind/quorum|/12$|/30$")
   set_tests_properties(bench_runs PROPERTIES LABELS bench)
 endif()
 
@@ -151,7 +151,8 @@ nines_test(topologies_tests AT_ONCE LABEL topologies TESTS topologies SOURCES su
 nines_test(review_tests LABEL reference TESTS studies/review LIBRARIES nines_report)
 add_dependencies(review_tests nines)
 nines_test(source_layout_tests LABEL tidy TESTS source_layout)
-nines_test(coverage_tests LABEL long TESTS studies/estimate/coverage LIBRARIES nines_studies)
+nines_test(coverage_tests LABEL long TESTS studies/estimate/coverage
+  studies/run/large_model_coverage LIBRARIES nines_studies)
 nines_test(estimate_tests LABEL experiments TESTS studies/estimate studies/fit
   studies/rare_events studies/run studies/uncertainty
   LIBRARIES nines_cli nines_library nines_reference nlohmann_json::nlohmann_json)

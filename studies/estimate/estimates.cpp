@@ -126,6 +126,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
     estimates.services.push_back(equal == i ? estimate_service(system, campaign, summary, i, detail)
                                             : estimates.services[equal]);
     estimates.services.back().name = system.services[i].name;
+    if (equal != i) estimates.services.back().minor_shares = {};  // only the summary adds them up
   }
   std::map<std::size_t, std::size_t> group_positions;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {

@@ -39,18 +39,6 @@ double horizon_truncation_factor(double repair_s, double horizon_s) {
   return h > 0 ? 1.0 - (2.0 - std::exp(-h) * (2.0 + h)) / h : 0.0;
 }
 
-/// Returns the expected number of failures in a run: the cumulative hazard, capped by the long-run
-/// renewal count (Cox, "Renewal Theory", 1962, section 4.2).
-double expected_failures(const Distribution& lifetime, double age_s, double cycle_s,
-                         double horizon_s, StartCondition start) {
-  const double long_run = horizon_s / cycle_s;
-  if (start == StartCondition::equilibrium) return long_run;
-  const double cv = lifetime.cv();
-  const double survival = lifetime.survival(age_s + horizon_s) / lifetime.survival(age_s);
-  const double cumulative_hazard = survival > 0 ? -std::log(survival) : long_run;
-  return std::min(cumulative_hazard, long_run + std::max(0.0, 0.5 * (cv * cv - 1.0)));
-}
-
 std::vector<FailureModeExpectation> expected_failures_by_mode(const System& system,
                                                               std::size_t component_index,
                                                               double horizon_s,
@@ -253,11 +241,32 @@ std::optional<StructuralAnalysis> analyse_small_cut_sets(const Topology& topolog
 
 }  // namespace
 
+double expected_failures(const Distribution& lifetime, double age_s, double cycle_s,
+                         double horizon_s, StartCondition start) {
+  const double long_run = horizon_s / cycle_s;
+  if (start == StartCondition::equilibrium) return long_run;
+  const double cv = lifetime.cv();
+  const double survival = lifetime.survival(age_s + horizon_s) / lifetime.survival(age_s);
+  const double cumulative_hazard = survival > 0 ? -std::log(survival) : long_run;
+  return std::min(cumulative_hazard, long_run + std::max(0.0, 0.5 * (cv * cv - 1.0)));
+}
+
 std::vector<CutSet> small_cut_sets(const Topology& topology, const System& system,
-                                   std::size_t service, const std::atomic<bool>* interrupted) {
-  const std::optional<StructuralAnalysis> structure = analyse_small_cut_sets(
-      topology, system.services[service], count_fallible_components(topology), interrupted);
+                                   std::size_t service, std::size_t max_lowest_order,
+                                   const std::atomic<bool>* interrupted) {
+  const std::size_t fallible_count = count_fallible_components(topology);
+  std::optional<StructuralAnalysis> structure =
+      analyse_small_cut_sets(topology, system.services[service], fallible_count, interrupted);
   if (!structure) return {};
+  while (structure->cut_sets.sets.empty() && fallible_count <= kMaxComponentsForTriples &&
+         !structure->was_interrupted && !structure->cut_sets.is_complete &&
+         structure->cut_sets.max_size_fully_searched < std::min(fallible_count, max_lowest_order)) {
+    structure = analyse_structure(topology, service,
+                                  {.max_cut_order = structure->cut_sets.max_size_fully_searched + 1,
+                                   .max_cut_or_path_sets = kMaxSmallCutSets,
+                                   .compute_probabilities = false,
+                                   .interrupted = interrupted});
+  }
   std::vector<CutSet> cuts;
   for (const ElementSet& elements : structure->cut_sets.sets) {
     std::set<std::uint32_t> cut;

@@ -215,7 +215,11 @@ void check_assumptions(const Topology& topology, const System& system, const Cam
   for (const Assumption& assumption : assumptions) effects.assumptions.push_back({assumption});
   Campaign paired = campaign;
   paired.sampling = Sampling::fixed_run_count;
-  paired.runs = std::clamp(plain_runs / 4, std::min(plain_runs, kMinTypicalRuns), kMaxTypicalRuns);
+  // The pair should take no longer than the few runs of a large model did.
+  const std::uint64_t affordable_runs =
+      campaign.sampling == Sampling::as_needed ? (plain_runs + 1) / 2 : plain_runs;
+  paired.runs =
+      std::clamp(plain_runs / 4, std::min(affordable_runs, kMinTypicalRuns), kMaxTypicalRuns);
   paired.precision.reset();
   paired.measure_options.record_each_run = false;
   std::optional<PairedEstimates> pair;

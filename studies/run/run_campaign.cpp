@@ -9,6 +9,7 @@
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
+#include "studies/rare_events/estimates/predicted_impacts.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/background_task.hpp"
@@ -69,12 +70,16 @@ class CampaignRunner {
         progress_(progress),
         outcome_(outcome) {}
 
-  void run() {
+  void run(const SingleFailureSource& single_failures) {
     outcome_.warm_up = check_campaign_and_find_warm_up(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
     outcome_.needs_rare_cause_check =
         samples_rare_events(campaign_.sampling) && campaign_.rare_event_blocks == 0;
+    if (single_failures && campaign_.sampling == Sampling::as_needed &&
+        campaign_.runs >= kRunsPerBlock && can_predict_impacts(*topology_, system_, campaign_) &&
+        run_large_model(single_failures))
+      return;
     const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
                                campaign_.runs >= kMinRunsForRareCauseCheck;
     if (samples_rare_events(campaign_.sampling) || expects_check) start_planning();
@@ -139,6 +144,35 @@ class CampaignRunner {
     return !is_cancelled;
   }
 
+  /// Simulates up to one block, and bounds its rare causes instead of sampling them. Returns false
+  /// if that is not precise enough.
+  bool run_large_model(const SingleFailureSource& single_failures) {
+    const auto run_up_to = [&](std::uint64_t runs) {
+      if (runs > outcome_.summary.runs)
+        run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
+      return !is_interrupted_or_timed_out();
+    };
+    if (!run_up_to(kMinRunsOfLargeModel)) return true;
+    const std::vector<SingleFailureEffects>& trials = single_failures();
+    std::vector<PredictedImpacts> predicted;
+    if (!trials.empty()) predicted = predict_impacts(*topology_, system_, campaign_, trials);
+    for (std::uint64_t runs = affordable_runs_of_large_model(system_, campaign_, outcome_.summary);
+         !predicted.empty() && runs <= kRunsPerBlock; runs *= 2) {
+      if (!run_up_to(runs)) return true;
+      CampaignOutcome bounded = outcome_;
+      bounded.needs_rare_cause_check = false;
+      bounded.predicted_impacts = predicted;
+      bounded.stop_reason = StopReason::precision;
+      for (std::size_t s = 0; s < predicted.size(); ++s)
+        bounded.summary.services[s].assumed_unobserved_outage_s = predicted[s].longest_recovery_s;
+      if (!is_summary_precise(estimate(system_, campaign_, bounded, EstimateDetail::means)))
+        continue;
+      outcome_ = std::move(bounded);
+      return true;
+    }
+    return !run_up_to(kRunsPerBlock);
+  }
+
   void sample_until_stopping_rule_met() {
     const StopReason plain_stop_reason = outcome_.stop_reason;
     NextSampler next = NextSampler::rare_events;
@@ -177,11 +211,14 @@ class CampaignRunner {
     with_precision.precision = kDefaultPrecision;
     const RunsSummary& summary = outcome_.summary;
     const auto is_precise_now = [&] {
-      return are_plain_runs_precise(system_, with_precision, summary, topology_);
+      return are_plain_runs_precise(system_, with_precision, summary, topology_) ||
+             are_only_minor_outages_imprecise(system_, campaign_, summary);
     };
-    run_plain_blocks(campaign_.runs, [&] {
-      return summary.runs < campaign_.runs && are_initial_plain_runs_done(system_, summary);
-    });
+    if (!are_initial_plain_runs_done(system_, summary)) {
+      run_plain_blocks(campaign_.runs - summary.runs, [&] {
+        return summary.runs < campaign_.runs && are_initial_plain_runs_done(system_, summary);
+      });
+    }
     if (is_interrupted_or_timed_out()) return;
     if (!is_precise_now()) outcome_.stop_reason = StopReason::run_limit;
     if (samples_rare_events(campaign_.sampling) && add_rare_event_sampling()) return;
@@ -281,9 +318,9 @@ class CampaignRunner {
 
 CampaignOutcome run_campaign(const System& system, const Campaign& campaign,
                              const std::function<void(const Progress&)>& progress,
-                             const Topology* topology) {
+                             const Topology* topology, const SingleFailureSource& single_failures) {
   CampaignOutcome outcome;
-  CampaignRunner(system, campaign, topology, progress, outcome).run();
+  CampaignRunner(system, campaign, topology, progress, outcome).run(single_failures);
   return outcome;
 }
 

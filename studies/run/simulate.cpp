@@ -79,6 +79,31 @@ class CampaignResultBuilder {
   std::uint64_t next_convergence_point_at_runs_ = 0;
 };
 
+/// Simulates the single failures beside the runs, and keeps the result.
+class SingleFailureTask {
+ public:
+  SingleFailureTask(const LazilyCompiledTopology& topology, const Campaign& campaign) {
+    if (campaign.measure_options.until_first_outage) return;
+    task_.emplace(campaign, std::nullopt, [&topology](const std::atomic<bool>& cancelled) {
+      return simulate_single_failures(topology, &cancelled);
+    });
+  }
+
+  /// Waits for the result, which is empty after an interrupt.
+  const std::vector<SingleFailureEffects>& operator()() {
+    try {
+      if (task_) effects_ = task_->take_result();
+    } catch (const Interrupted&) {  // keep the estimates, without the SPOF analysis
+    }
+    task_.reset();
+    return effects_;
+  }
+
+ private:
+  std::optional<BackgroundTask<std::vector<SingleFailureEffects>>> task_;
+  std::vector<SingleFailureEffects> effects_;
+};
+
 }  // namespace
 
 CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
@@ -95,12 +120,7 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
       return builder.build_result(std::move(so_far));
     });
   };
-  std::optional<BackgroundTask<std::vector<SingleFailureEffects>>> single_failures;
-  if (!campaign.measure_options.until_first_outage) {
-    single_failures.emplace(campaign, std::nullopt, [&](const std::atomic<bool>& cancelled) {
-      return simulate_single_failures(topology, &cancelled);
-    });
-  }
+  SingleFailureTask single_failures(topology, campaign);
   const bool checks_assumptions =
       campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
   Campaign as_written = campaign;
@@ -110,16 +130,13 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
     as_written.time_limit_s = 0.9 * *campaign.time_limit_s;
     typical.time_limit_s = 0.05 * *campaign.time_limit_s;  // for each of the pair
   }
-  CampaignResult result =
-      builder.build_result(run_campaign(system, as_written, after_block, &topology));
+  CampaignResult result = builder.build_result(
+      run_campaign(system, as_written, after_block, &topology, std::ref(single_failures)));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
   if (checks_assumptions)
     check_assumptions(topology, system, typical, result.outcome.summary.runs, result.estimates);
-  try {
-    if (single_failures && !result.estimates.services.empty())
-      set_single_failure_effects(single_failures->take_result(), result.estimates);
-  } catch (const Interrupted&) {  // keep the estimates, without the SPOF analysis
-  }
+  if (!result.estimates.services.empty() && !single_failures().empty())
+    set_single_failure_effects(single_failures(), result.estimates);
   return result;
 }
 

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
@@ -22,6 +23,7 @@ constexpr double kMinEffectiveRuns = 100.0;
 constexpr double kFinePrecision = 0.05;  // relative half-width
 // Limits on estimated CPU time. docs/methods/rare-event-sampling.md explains them.
 constexpr double kInitialPlainCpuBudget_s = 1.2;
+constexpr double kLargeModelCpuBudget_s = 0.8;
 constexpr double kMinRareEventCpu_s = 0.08;
 constexpr double kFinePrecisionCpuBudget_s = 0.6;
 constexpr double kLossPrecisionCpuBudget_s = 1.2;
@@ -127,7 +129,13 @@ bool reaches_precision(const System& system, const Campaign& campaign,
         service.rare_event_runs > 0
             ? service.effective_runs < kMinEffectiveRuns
             : outcome.summary.service(s).runs_with_outage < kMinRunsWithOutage;
-    if (has_few_samples && !service.no_downtime_seen && !service.parent_service_index) return false;
+    // Without a limit on the runs, waiting for outages that hardly matter might never end.
+    const bool needs_no_outages = campaign.runs == kMaxRuns &&
+                                  campaign.precision_measure == "failed_requests_per_year" &&
+                                  failed_requests_dominate(service);
+    if (has_few_samples && !needs_no_outages && !service.no_downtime_seen &&
+        !service.parent_service_index)
+      return false;
   }
   if (is_outage_measure) drop_never_down_services(system, estimates);
   return estimates.services.empty() ||
@@ -163,14 +171,21 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
 }
 
 /// The stopping rule for rare-event sampling if there is neither a precision nor a time limit.
-bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
-                                 Estimates estimates) {
+bool meets_default_stopping_rule(const System& system, const Campaign& campaign,
+                                 const CampaignOutcome& outcome, Estimates estimates) {
   const double spent_s = rare_event_cpu_s(outcome);
   if (spent_s < kRareEventCpuBudget_s && do_estimators_disagree(estimates)) return false;
   drop_never_down_services(system, estimates);
   if (spent_s < kFinePrecisionCpuBudget_s) {
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
     if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
+  }
+  // The summary gives no figure for such downtime. Stored studies keep their number of blocks.
+  if (campaign.sampling == Sampling::as_needed) {
+    std::erase_if(estimates.services, [](const ServiceEstimates& s) {
+      return failed_requests_exceed_downtime(s) &&
+             is_negligible_unavailability(s.unavailability.high);
+    });
   }
   const double growth = required_sample_growth_factor(estimates, kDefaultPrecision);
   return growth <= 1.0 ||
@@ -246,6 +261,34 @@ bool are_initial_plain_runs_done(const System& system, const RunsSummary& summar
          estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
 }
 
+std::uint64_t affordable_runs_of_large_model(const System& system, const Campaign& campaign,
+                                             const RunsSummary& first_runs) {
+  // The share of runs that meet an objective needs many runs, however long each is.
+  if (campaign.measure_options.objectives.any_set()) return kRunsPerBlock;
+  const double run_s = estimated_cpu_s(system, first_runs) / static_cast<double>(first_runs.runs);
+  std::uint64_t runs = kRunsPerBlock;
+  while (runs > kMinRunsOfLargeModel && static_cast<double>(runs) * run_s > kLargeModelCpuBudget_s)
+    runs /= 2;
+  return runs;
+}
+
+bool is_summary_precise(const Estimates& estimates) {
+  return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
+    const Estimate& down_s = s.downtime_per_year_s;
+    if (!failed_requests_exceed_downtime(s)) return relative_half_width(down_s) <= kFinePrecision;
+    const Estimate failed_s = failed_request_time_per_year_s(s);
+    return relative_half_width(failed_s) <= kFinePrecision &&
+           (relative_half_width(down_s) <= kDefaultPrecision ||
+            down_s.high <= kFinePrecision * failed_s.value);
+  });
+}
+
+bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
+                                      const RunsSummary& summary) {
+  return estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s &&
+         is_summary_precise(estimate(system, campaign, summary, EstimateDetail::means));
+}
+
 bool is_outcome_precise(const System& system, const Campaign& campaign,
                         const CampaignOutcome& outcome, const Topology* topology) {
   if (!campaign.precision) return false;
@@ -271,8 +314,9 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
       !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates))
     return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
-    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
-                                                                   : NextSampler::rare_events;
+    return meets_default_stopping_rule(system, campaign, outcome, estimates)
+               ? NextSampler::none
+               : NextSampler::rare_events;
   }
   if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
     return NextSampler::none;

@@ -129,7 +129,8 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
   // If everything happens on a schedule, there is no rare event to force.
   if (sources.pre_disruption_failure_sources().size() == sources.size()) return nullptr;
   BranchPlan plan{sources, FailureSets(system, sources)};
-  if (topology != nullptr) add_structural_cut_sets(*topology, system, cancelled, plan.failure_sets);
+  if (topology != nullptr)
+    add_structural_cut_sets(*topology, system, campaign, cancelled, plan.failure_sets);
   plan.undiscovered_outage_share =
       search_for_failure_sets(system, sources, campaign.seed, cancelled, plan.failure_sets);
   search_by_fault_injection(system, sources, topology, campaign.seed, cancelled, plan.failure_sets);

@@ -11,7 +11,8 @@ namespace nines {
 
 /// Adds the small minimal cut sets that structural analysis finds within milliseconds.
 void add_structural_cut_sets(const Topology& topology, const System& system,
-                             const std::atomic<bool>& cancelled, FailureSets& sets);
+                             const Campaign& campaign, const std::atomic<bool>& cancelled,
+                             FailureSets& sets);
 
 /// Repeats accelerated searches, each with a fixed budget, until one finds almost nothing new.
 /// Returns, by service, the estimated share of multi-failure outages whose sets are still unknown.

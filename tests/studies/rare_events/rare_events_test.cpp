@@ -350,7 +350,7 @@ TEST(RareEventSampling, WarnsOfACutSetMissingFromThePlanWhichSearchFinds) {
   const std::atomic<bool> not_cancelled{false};
   const RareEventSourceList sources(*system);
   FailureSets all_sets(*system, sources);
-  add_structural_cut_sets(topology, *system, std::atomic<bool>(false), all_sets);
+  add_structural_cut_sets(topology, *system, Campaign{}, std::atomic<bool>(false), all_sets);
   const CutSet withheld_set = std::max_element(all_sets.all().begin(), all_sets.all().end(),
                                                [&](const auto& a, const auto& b) {
                                                  return all_sets.failure_set_probability(a) <
