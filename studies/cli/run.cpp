@@ -282,8 +282,11 @@ std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& opt
     return std::optional<InputUncertainty>();
   };
   if (options.input_uncertainty_sample_count == 0) {
-    const bool is_reported = !options.report_path.empty() || should_print_short_summary(options);
-    if (!is_reported || options.force_exponential || campaign.time_limit_s) return std::nullopt;
+    const bool is_reported = !options.report_path.empty() || options.output.json ||
+                             report::wants_text_output(options.output);
+    if (!is_reported || options.force_exponential || campaign.time_limit_s ||
+        campaign.measure_options.until_first_outage)
+      return std::nullopt;
     return unless_interrupted(propagate_uncertainty_within_cpu_budget(
         loaded, campaign, outcome,
         [&](double fraction_done) { status.show("sampling inputs", fraction_done); },
@@ -333,11 +336,10 @@ void check_report_option(const RunOptions& options, const LoadedInput& input) {
   }
 }
 
-std::string format_result(const RunOptions& options, report::RunReportData report,
+std::string format_result(const RunOptions& options, const report::RunReportData& report,
                           double elapsed_s) {
   const report::OutputOptions& output = options.output;
-  if (options.input_uncertainty_sample_count == 0)
-    report.input_uncertainty = nullptr;  // unless requested, only summary and HTML show it
+
   return output.json ? report::report_json(report)
          : report::wants_text_output(output)
              ? report::report_text(report, report::AnsiStyle(output), elapsed_s)

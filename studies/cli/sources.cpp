@@ -92,10 +92,11 @@ std::string format_sources_header(const Topology& topology, const InputSensitivi
       sourced_count, guessed_count, std::ssize(analysis.effects) - sourced_count - guessed_count);
   if (analysis.baseline.services.empty()) return out;
   double downtime_s = 0.0;
+  bool has_requests = false;
   for (const ServiceEstimates& s : analysis.baseline.services) {
-    downtime_s += s.parent_service_index
-                      ? 0.0
-                      : s.downtime_per_year_s.value * analysis.baseline.rate_basis.period_years();
+    if (s.parent_service_index) continue;
+    downtime_s += varied_downtime_s(s) * analysis.baseline.rate_basis.period_years();
+    has_requests = has_requests || varied_downtime_s(s) > s.downtime_per_year_s.value;
   }
   if (!(downtime_s > 0))
     return out + "No downtime was observed, so the effect of the inputs cannot be measured.\n";
@@ -105,8 +106,9 @@ std::string format_sources_header(const Topology& topology, const InputSensitivi
   }
   return out +
          report::wrap_text(
-             fmt::format("The downtime{} is {} {}. It depends most on {}.",
+             fmt::format("The downtime{}{} is {} {}. It depends most on {}.",
                          topology.services.size() > 1 ? " of all services together" : "",
+                         has_requests ? ", counting failed requests as time," : "",
                          report::format_duration(downtime_s), analysis.baseline.rate_basis.label(),
                          top_inputs.empty()
                              ? "no single input"

@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/review/rate_reversal.hpp"
 #include "studies/review/refinement.hpp"
 #include "studies/review/variant_runs.hpp"
 
@@ -23,6 +24,7 @@ constexpr double kBudgetShareOfSingleChanges = 0.7;
 constexpr double kShareOfRestPerCombination = 0.3;
 // Changes that protect data get a further share of the budget.
 constexpr double kBudgetShareOfDataChanges = 0.3;
+constexpr double kBudgetShareOfRateCheck = 0.03;
 constexpr double kMinRunsOfDataChange = 64.0;
 constexpr double kMaxRunsOfDataChange = 4'000.0;
 
@@ -80,6 +82,7 @@ class Reviewer {
     }
     Review review = make_review();
     if (review.is_complete) review.data_changes = measure_data_changes();
+    if (review.is_complete) review.rate_reversal = check_first_advice();
     review.lost_writes = runs_.lost_writes(VariantRuns::kOriginal);
     return review;
   }
@@ -117,6 +120,23 @@ class Reviewer {
     };
     if (std::ranges::none_of(pairs, is_worthwhile))
       refine(runs_, pairs, RefinementGoal::savings, budget_s_);
+  }
+
+  std::optional<RateReversal> check_first_advice() const {
+    std::vector<const Candidate*> advised;
+    for (const Candidate& candidate : candidates_) {
+      if (candidate.result.verdict == ChangeVerdict::advised) advised.push_back(&candidate);
+    }
+    if (advised.empty()) return std::nullopt;
+    sort_stably(advised, std::greater<>(),
+                [](const Candidate* c) { return main_saving_s(c->result); });
+    std::vector<ComparedAdvice> advice;
+    for (const Candidate* const candidate : advised) {
+      if (candidate->alone.before == VariantRuns::kOriginal || advice.empty())
+        advice.push_back({&candidate->result.change, candidate->alone});
+    }
+    return find_rate_reversal(runs_, advice, advised.front()->result.main_entry, options_,
+                              kBudgetShareOfRateCheck * budget_s_);
   }
 
   std::vector<ReviewedDataChange> measure_data_changes() {

@@ -77,12 +77,21 @@ struct ReviewedDataChange {
   Estimate saved_s = {};  ///< of the entry that it helps least; negative if more requests fail
 };
 
+/// A plausible value of a guessed input, at which another change saves more than the first advice.
+struct RateReversal {
+  std::string input_name;  ///< "pod crash mttf"
+  std::string value_text;  ///< an end of its uncertainty range
+  std::string nominal_text;
+  CandidateChange better_change;
+};
+
 struct Review {
   std::vector<ReviewedEntry> entries = {};  ///< worst first; empty if stopped before any result
   /// Every candidate change: by verdict in the order above, then by saving.
   std::vector<ReviewedChange> changes = {};
   std::optional<Estimate> lost_writes = {};  ///< a year; nullopt if no group counts them
   std::vector<ReviewedDataChange> data_changes = {};
+  std::optional<RateReversal> rate_reversal = {};
   ReviewOptions options = {};         ///< without `interrupted`
   std::uint64_t simulated_years = 0;  ///< of the files as they are
   bool is_complete = true;            ///< false if interrupted

@@ -3,64 +3,36 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/compare.hpp"
+#include "studies/estimate/failed_requests.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/perturbation.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
+#include "studies/uncertainty/influence.hpp"
 
 namespace nines {
 namespace {
 
 constexpr std::size_t kMaxInputsTested = 60;
-constexpr double kSensitivityCpuBudget_s = 20.0;  // for all varied inputs together
-constexpr double kMinRunShare = 0.25;  // runs per varied input, as a share of the baseline's runs
-constexpr std::uint64_t kMinPairedBlocks = 20;  // for a confidence interval of paired differences
-constexpr double kMinReportedChange = 0.03;     // as a share of the baseline's downtime
+constexpr double kMinReportedChange = 0.03;  // as a share of the baseline's downtime
 
-struct VariedInputSimulation {
-  LazilyCompiledTopologyPtr topology;
-  BlockMeanSeries per_block_means = {};
-  Estimates estimates = {};
-  bool is_complete = false;
-
-  VariedInputSimulation(LazilyCompiledTopologyPtr prepared, const Campaign& campaign)
-      : topology(std::move(prepared)) {
-    const System& system = topology->system();
-    per_block_means.prefer_rare_event_blocks();
-    const CampaignOutcome outcome =
-        run_scaled_campaign(*topology, campaign, [&](const Progress& p) {
-          if (p.last_block_summary->runs == 0) return;
-          p.rare_event_runs ? per_block_means.add_rare_event_block(system, *p.last_block_summary)
-                            : per_block_means.add_plain_block(system, *p.last_block_summary);
-        });
-    is_complete = outcome.stop_reason == StopReason::run_limit;
-    if (is_complete) estimates = estimate(system, campaign, outcome, EstimateDetail::means);
-  }
-  DesignResultView view() const { return {topology->system(), estimates, per_block_means}; }
-};
-
-std::optional<double> downtime_ratio(const VariedInputSimulation& baseline,
-                                     const VariedInputSimulation& varied, double confidence) {
-  double baseline_total = 0.0;
-  double change = 0.0;
-  bool is_significant = false;
-  for (const DesignDifference& d :
-       compute_measure_differences(baseline.view(), varied.view(), confidence)) {
-    if (d.measure != ComparedMeasure::unavailability || d.service.find('/') != std::string::npos)
-      continue;
-    baseline_total += d.baseline.value;
-    change += d.alternative.value - d.baseline.value;
-    is_significant = is_significant || d.is_significant();
-  }
-  if (!(baseline_total > 0)) return std::nullopt;
-  return is_significant && std::fabs(change) > kMinReportedChange * baseline_total
-             ? 1.0 + change / baseline_total
-             : 1.0;
+VariedInput varied_input(const Topology& topology, const NumericModelInput& input) {
+  if (const UncertaintyRange* const range = find_uncertainty_range(topology, input))
+    return varied_over_range(*range);
+  const bool is_time = input.parameter->type == ValueType::distribution;
+  return {input.span.begin,
+          {perturbed_input_text(topology, input, 0.5), perturbed_input_text(topology, input, 2.0)},
+          {0.5, 2.0},
+          is_time ? Dimension::duration : input.parameter->dimension};
 }
 
 }  // namespace
+
+double varied_downtime_s(const ServiceEstimates& service) {
+  return (service.no_downtime_seen ? failed_request_time_per_year_s(service)
+                                   : service.downtime_per_year_s)
+      .value;
+}
 
 double InputSensitivity::magnitude() const {
   double largest = 0.0;
@@ -86,28 +58,33 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
   const CampaignOutcome& outcome = result.outcome;
   if (outcome.stop_reason == StopReason::interrupt) return analysis;
   analysis.baseline = result.estimates;
-  const std::size_t trials = 2 * std::min(analysis.effects.size(), kMaxInputsTested);
-  const double full_cpu_time_s =
-      static_cast<double>(trials) * estimated_cpu_s(topology.system(), outcome);
-  Campaign trial_campaign = scaled_down_campaign(
-      topology.system(), campaign, outcome,
-      std::clamp(kSensitivityCpuBudget_s / full_cpu_time_s, kMinRunShare, 1.0));
-  trial_campaign.runs =
-      std::max(trial_campaign.runs,
-               std::min(outcome.summary.runs / kRunsPerBlock, kMinPairedBlocks) * kRunsPerBlock);
-  trial_campaign.confidence = 0.99;  // stricter than usual, because many differences are tested
-  const VariedInputSimulation baseline(loaded.topology, trial_campaign);
-  for (std::size_t i = 0; i < trials && baseline.is_complete; ++i) {
-    if (progress) progress(static_cast<double>(i) / static_cast<double>(trials));
-    InputSensitivity& effect = analysis.effects[i / 2];
-    const NumericModelInput& input = effect.input;
-    const std::string text = perturbed_input_text(topology, input, i % 2 == 0 ? 0.5 : 2.0);
-    const LoadResult varied = with_input_values(loaded, {{input.span.begin, text}});
-    if (!varied.topology || (varied.topology->input_hash == topology.input_hash)) continue;
-    const VariedInputSimulation trial(varied.topology, trial_campaign);
-    if (!trial.is_complete) break;
-    effect.low_and_high_downtime_ratios.at(i % 2) =
-        downtime_ratio(baseline, trial, trial_campaign.confidence);
+  std::vector<TrialMeasure> measures;
+  double total_s = 0.0;
+  for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
+    const ServiceEstimates& service = result.estimates.services[s];
+    if (service.parent_service_index || !(varied_downtime_s(service) > 0)) continue;
+    measures.push_back({s, service.no_downtime_seen, service.rare_event_runs > 0});
+    total_s += varied_downtime_s(service);
+  }
+  if (measures.empty()) return analysis;
+  std::vector<VariedInput> inputs;
+  for (const InputSensitivity& effect : first_n(analysis.effects, kMaxInputsTested))
+    inputs.push_back(varied_input(topology, effect.input));
+  const std::optional<InputInfluence> influence = InputInfluence::measure(
+      loaded, campaign, outcome, result.estimates, {}, measures, inputs, progress);
+  for (std::size_t i = 0; influence && i < inputs.size(); ++i) {
+    for (const std::size_t end : {0U, 1U}) {
+      if (!influence->is_valid(i, end)) continue;
+      std::vector<double> factors(inputs.size(), 1.0);
+      factors[i] = inputs[i].factors.at(end);
+      double ratio = 0.0;
+      for (std::size_t m = 0; m < measures.size(); ++m) {
+        ratio += influence->ratio(m, factors) *
+                 varied_downtime_s(result.estimates.services[measures[m].service]) / total_s;
+      }
+      analysis.effects[i].low_and_high_downtime_ratios.at(end) =
+          std::fabs(ratio - 1.0) > kMinReportedChange ? ratio : 1.0;
+    }
   }
   sort_stably(analysis.effects, std::greater<>(), &InputSensitivity::magnitude);
   return analysis;

@@ -14,9 +14,9 @@ namespace nines {
 struct InputSensitivity {
   NumericModelInput input;
   bool has_uncertainty_range = false;
-  /// Total downtime relative to the baseline, with the input at the low and high end of its range
-  /// or, without a range, halved and doubled (for a probability, its odds). 1: no significant
-  /// difference. Nullopt: not tested, or the topology becomes invalid.
+  /// Total downtime (see `varied_downtime_s`) relative to the baseline, with the input at the low
+  /// and high end of its range or, without a range, halved and doubled (for a probability, its
+  /// odds). 1: no significant difference. Nullopt: not tested, or the topology becomes invalid.
   std::array<std::optional<double>, 2> low_and_high_downtime_ratios = {};
 
   /// Returns the larger |log ratio| of the two downtime ratios.
@@ -31,8 +31,12 @@ struct InputSensitivityResults {
 /// Returns the inputs that the topology uses, in file order, with no effects measured yet.
 InputSensitivityResults list_inputs_to_vary(const Topology& topology);
 
-/// Varies each input in turn, under common random numbers. Tests at most the first 60 inputs; an
-/// interrupt leaves the remaining ones untested.
+/// Returns the yearly downtime whose changes are measured. If there is none, returns the failed
+/// requests as time instead.
+double varied_downtime_s(const ServiceEstimates& service);
+
+/// Simulates the topology, and finds the influence of its first 60 inputs; see influence.hpp. After
+/// an interrupt they are untested.
 InputSensitivityResults measure_input_effects(
     const LoadResult& loaded, const Campaign& campaign,
     const std::function<void(double share)>& progress = {});

@@ -62,16 +62,19 @@ InputFactors latin_hypercube_factors(const std::vector<UncertaintyRange>& ranges
   return factors;
 }
 
+std::string scaled_input_text(const UncertaintyRange& range, double factor) {
+  const std::size_t digits = number_prefix_length(range.nominal_text);
+  const double value = parse_number(range.nominal_text.substr(0, digits)).value.value_or(0.0);
+  return fmt::format("{}{:.17g}{}{}", range.text_before_value, value * factor,
+                     range.nominal_text.substr(digits), range.text_after_value);
+}
+
 LoadResult with_scaled_inputs(const LoadResult& loaded, const InputFactors& factors,
                               std::size_t sample) {
   std::map<std::uint32_t, std::string> texts;
   for (std::size_t d = 0; d < factors.size(); ++d) {
     const UncertaintyRange& range = loaded.topology->uncertainty_ranges[d];
-    const std::size_t digits = number_prefix_length(range.nominal_text);
-    const double value = parse_number(range.nominal_text.substr(0, digits)).value.value_or(0.0);
-    texts[range.span.begin] =
-        fmt::format("{}{:.17g}{}{}", range.text_before_value, value * factors[d][sample],
-                    range.nominal_text.substr(digits), range.text_after_value);
+    texts[range.span.begin] = scaled_input_text(range, factors[d][sample]);
   }
   return with_input_values(loaded, texts);
 }

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "topologies/loading/load.hpp"
@@ -15,6 +16,9 @@ using InputFactors = std::vector<std::vector<double>>;
 /// Draws each of the `samples` equally likely strata of every input exactly once.
 InputFactors latin_hypercube_factors(const std::vector<UncertaintyRange>& ranges,
                                      std::uint64_t seed, std::size_t samples);
+
+/// Returns the text of an input whose uncertain value is multiplied by `factor`.
+std::string scaled_input_text(const UncertaintyRange& range, double factor);
 
 /// Reloads the topology with the inputs of one sample.
 LoadResult with_scaled_inputs(const LoadResult& loaded, const InputFactors& factors,

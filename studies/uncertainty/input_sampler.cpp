@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
@@ -68,6 +69,30 @@ const RunsSummary& nominal_summary(const CampaignOutcome& nominal, bool of_rare_
                                                       : nominal.summary;
 }
 
+double estimated_cpu_s(const System& system, const CampaignOutcome& nominal, RunsPerSample runs) {
+  const RunsSummary& branches = nominal_summary(nominal, true);  // `event_count` is in microseconds
+  return estimated_cpu_s(system, nominal.summary) * runs.plain /
+             static_cast<double>(nominal.summary.runs) +
+         1e-6 * static_cast<double>(branches.event_count) * runs.rare_event /
+             static_cast<double>(branches.runs);
+}
+
+double estimated_load_cpu_s(const Topology& topology) {
+  constexpr double kLoadTimePerComponent_s = 1e-4;
+  return kLoadTimePerComponent_s * static_cast<double>(topology.components.size());
+}
+
+std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
+    const LazilyCompiledTopology& topology, const Campaign& campaign, const WarmUp& warm_up,
+    const CampaignOutcome& nominal, bool may_change_cut_sets, const std::atomic<bool>& cancelled) {
+  const System& system = topology.system();
+  const auto known = nominal.branch_plan.value_or(nullptr);
+  if (known && !may_change_cut_sets) {
+    if (auto plan = adapt_branch_plan(system, campaign, warm_up, *known, cancelled)) return plan;
+  }
+  return plan_branches(system, campaign, warm_up, &topology, cancelled);
+}
+
 /// Simulates one sample as if it were one run, so that `run_blocks` can schedule the samples.
 class InputSampler::Worker final : public BlockWorker {
  public:
@@ -103,8 +128,10 @@ class InputSampler::Worker final : public BlockWorker {
     std::uint32_t plain_runs = runs_.plain;
     std::unique_ptr<BlockSummary> rare_events;
     if (runs_.rare_event > 0) {
-      if (auto plan = make_plan(topology, warm_up, cancelled)) {
-        rare_events = simulate_with_branches(system, campaign_, warm_up, std::move(plan),
+      if (auto plan = plan_for_changed_inputs(
+              topology, campaign_, warm_up, *sampler_.nominal_,
+              may_ranges_change_failure_sets(*sampler_.loaded_.topology), cancelled)) {
+        rare_events = simulate_with_branches(system, campaign_, warm_up, std::move(plan), 0,
                                              runs_.rare_event, cancelled);
       } else {
         plain_runs = std::max(plain_runs, kPlainRunsIfNothingToForce);
@@ -136,18 +163,6 @@ class InputSampler::Worker final : public BlockWorker {
     return true;
   }
 
-  /// Returns null if nothing can be forced with these inputs.
-  std::shared_ptr<const BranchPlan> make_plan(const LazilyCompiledTopology& topology,
-                                              const WarmUp& warm_up,
-                                              const std::atomic<bool>& cancelled) const {
-    const System& system = topology.system();
-    const auto known = sampler_.nominal_->branch_plan.value_or(nullptr);
-    if (known && !may_ranges_change_failure_sets(*sampler_.loaded_.topology)) {
-      if (auto plan = adapt_branch_plan(system, campaign_, warm_up, *known, cancelled)) return plan;
-    }
-    return plan_branches(system, campaign_, warm_up, &topology, cancelled);
-  }
-
   const InputSampler& sampler_;
   RunsPerSample runs_;
   Campaign campaign_;
@@ -155,8 +170,12 @@ class InputSampler::Worker final : public BlockWorker {
 
 InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, std::size_t samples,
                            const SimulatedEventFilter& trim, const CampaignOutcome* nominal)
-    : loaded_(loaded), campaign_(campaign), trim_(trim), nominal_(nominal) {
-  set_sample_count(samples);
+    : loaded_(loaded),
+      campaign_(campaign),
+      trim_(trim),
+      nominal_(nominal),
+      factors_(
+          latin_hypercube_factors(loaded.topology->uncertainty_ranges, campaign.seed, samples)) {
   const System& system = loaded.topology->system();
   const Estimates estimates = nominal != nullptr
                                   ? estimate(system, campaign, *nominal, EstimateDetail::means)
@@ -174,10 +193,6 @@ InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, s
     service.failed_requests_relative_variance =
         relative_variance_of_runs(summary.service(s).failed_requests, summary.runs);
   }
-}
-
-void InputSampler::set_sample_count(std::size_t samples) {
-  factors_ = latin_hypercube_factors(loaded_.topology->uncertainty_ranges, campaign_.seed, samples);
 }
 
 bool InputSampler::simulate_until(std::size_t sample_count, RunsPerSample runs,

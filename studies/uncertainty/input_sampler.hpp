@@ -41,6 +41,16 @@ struct InputSampleResults {
 /// Returns the sums of the rare-event sampling or of the plain runs.
 const RunsSummary& nominal_summary(const CampaignOutcome& nominal, bool of_rare_events);
 
+/// Returns the CPU time of `runs`, judging by `nominal`.
+double estimated_cpu_s(const System& system, const CampaignOutcome& nominal, RunsPerSample runs);
+double estimated_load_cpu_s(const Topology& topology);
+
+/// Returns the plan of `nominal` adapted to `topology`, which differs in its inputs, or a new one
+/// if these `may_change_cut_sets`. Returns null if nothing can be forced with these inputs.
+std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
+    const LazilyCompiledTopology& topology, const Campaign& campaign, const WarmUp& warm_up,
+    const CampaignOutcome& nominal, bool may_change_cut_sets, const std::atomic<bool>& cancelled);
+
 /// A service's samples all use the estimator (plain runs or rare-event sampling) that its nominal
 /// result used, because a sample has too few runs to choose one without bias.
 class InputSampler {
@@ -49,9 +59,6 @@ class InputSampler {
   /// it is null, all services use plain runs.
   InputSampler(const LoadResult& loaded, const Campaign& campaign, std::size_t samples,
                const SimulatedEventFilter& trim, const CampaignOutcome* nominal);
-
-  /// Draws the inputs again, for another number of samples.
-  void set_sample_count(std::size_t samples);
 
   /// Adds samples to `results` until it has `sample_count`, and reports each new count. Returns
   /// false if interrupted. Throws std::invalid_argument if a sample gives an invalid topology.

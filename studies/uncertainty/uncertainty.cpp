@@ -5,9 +5,11 @@
 #include <stdexcept>
 #include <utility>
 
-#include "studies/estimate/cpu_time.hpp"
+#include "studies/rare_events/estimates/combine.hpp"
+#include "studies/uncertainty/influence.hpp"
 #include "studies/uncertainty/input_draws.hpp"
 #include "studies/uncertainty/input_sampler.hpp"
+#include "studies/uncertainty/perturbed_inputs.hpp"
 #include "studies/uncertainty/regression.hpp"
 
 namespace nines {
@@ -15,9 +17,9 @@ namespace {
 
 // docs/methods/statistics.md explains these constants.
 constexpr std::size_t kDefaultInputSamples = 60;
-constexpr std::size_t kSlowModelInputSamples = 30;
+constexpr std::size_t kPredictedInputSamples = 1'000;
 constexpr std::size_t kPilotInputSamples = 15;
-constexpr std::uint32_t kMinRunsPerInputSample = 2;  // unless the model is slow
+constexpr std::uint32_t kMinRunsPerInputSample = 2;
 constexpr double kMaxNominalRunSharePerSample = 1.0 / 20;
 constexpr double kRunsPerSampleForObjectives = 100.0;
 // A failure that is forced with the nominal inputs may be too frequent for that in a sample. It
@@ -27,10 +29,7 @@ constexpr double kMinRareEventRunsPerSample = 48.0;
 constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
 constexpr double kTargetNoiseToInputVariance = 0.25;
-constexpr double kSlowInputSamplingCpu_s = 6.0;    // a model is slow if its samples take longer
-constexpr double kMaxInputSamplingCpu_s = 60.0;    // sampling is skipped if it would take longer
-constexpr double kMaxCpuGrowthForSlowModel = 1.5;  // from the runs that the pilot adds
-constexpr double kLoadTimePerComponent_s = 1e-4;
+constexpr double kMinInputSamplingCpuBudget_s = 0.5;
 
 /// The variance between the means of samples, and the part of it that is simulation noise.
 struct VarianceOfSamples {
@@ -150,7 +149,7 @@ class RunsPerSampleChooser {
 
   /// Returns the runs that limit a sample's error to `kMaxSampleError`. The nominal outcome has
   /// more runs than a pilot, so its variance includes rare outages that the pilot would miss.
-  RunsPerSample minimum(std::uint32_t least_runs) const {
+  RunsPerSample minimum() const {
     RunsPerSample runs;
     if (sampler_.has_objectives()) require(false, kRunsPerSampleForObjectives, runs);
     for (const InputSampler::Service& service : sampler_.services()) {
@@ -158,7 +157,7 @@ class RunsPerSampleChooser {
               service.main_relative_variance() / (kMaxSampleError * kMaxSampleError), runs);
       if (service.uses_rare_events) require(true, kMinRareEventRunsPerSample, runs);
       std::uint32_t& count = service.uses_rare_events ? runs.rare_event : runs.plain;
-      count = std::max(count, least_runs);
+      count = std::max(count, kMinRunsPerInputSample);
     }
     return runs;
   }
@@ -184,16 +183,7 @@ class RunsPerSampleChooser {
   }
 
   double cpu_per_sample_s(RunsPerSample runs) const {
-    double sample_s = estimated_cpu_s(topology_.system(), nominal_.summary) * runs.plain /
-                          static_cast<double>(nominal_.summary.runs) +
-                      kLoadTimePerComponent_s * static_cast<double>(topology_.components.size());
-    if (runs.rare_event > 0) {
-      const RunsSummary& summary =
-          nominal_summary(nominal_, true);  // `event_count` is in microseconds
-      sample_s += 1e-6 * static_cast<double>(summary.event_count) * runs.rare_event /
-                  static_cast<double>(summary.runs);
-    }
-    return sample_s;
+    return estimated_cpu_s(topology_.system(), nominal_, runs) + estimated_load_cpu_s(topology_);
   }
 
  private:
@@ -209,7 +199,88 @@ class RunsPerSampleChooser {
   const CampaignOutcome& nominal_;
 };
 
+/// Returns nullopt if the samples would take longer than `outcome` did, or on an interrupt.
+std::optional<InputUncertainty> sample_if_affordable(const LoadResult& loaded,
+                                                     const InputSampler& sampler,
+                                                     const CampaignOutcome& outcome,
+                                                     const std::function<void(double)>& progress) {
+  const LazilyCompiledTopology& topology = *loaded.topology;
+  const RunsPerSampleChooser chooser(topology, sampler, outcome);
+  const auto is_affordable = [&](RunsPerSample runs, double budget_factor) {
+    return kDefaultInputSamples * chooser.cpu_per_sample_s(runs) <=
+           std::max(kMinInputSamplingCpuBudget_s,
+                    budget_factor * estimated_cpu_s(topology.system(), outcome));
+  };
+  RunsPerSample runs = chooser.minimum();
+  InputSampleResults results;
+  if (!is_affordable(runs, 1.0) || !sampler.simulate_until(kPilotInputSamples, runs, results))
+    return std::nullopt;
+  const RunsPerSample pilot_runs = std::exchange(runs, chooser.after_pilot(results, runs));
+  if (!is_affordable(runs, 1.5)) return std::nullopt;
+  if (runs != pilot_runs) results = {};
+  const auto report_progress = [&](std::size_t done) {
+    if (progress) progress(static_cast<double>(done) / kDefaultInputSamples);
+  };
+  if (!sampler.simulate_until(kDefaultInputSamples, runs, results, report_progress))
+    return std::nullopt;
+  return summarise_input_samples(topology, sampler, results, runs);
+}
+
+/// Evaluates the influences at many samples of the inputs, without simulating those.
+std::optional<InputUncertainty> predict_from_influences(
+    const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
+    const SimulatedEventFilter& trim, const std::function<void(double)>& progress) {
+  const LazilyCompiledTopology& topology = *loaded.topology;
+  const InputSampler sampler(loaded, campaign, kPredictedInputSamples, trim, &outcome);
+  const Estimates estimates =
+      estimate(topology.system(), campaign, outcome, EstimateDetail::with_causes);
+  std::vector<TrialMeasure> measures;
+  for (const InputSampler::Service& service : sampler.services()) {
+    measures.push_back({service.index, service.is_judged_by_requests,
+                        service.uses_rare_events && !service.is_judged_by_requests});
+  }
+  std::vector<VariedInput> inputs;
+  for (const UncertaintyRange& range : topology.uncertainty_ranges)
+    inputs.push_back(varied_over_range(range));
+  const std::optional<InputInfluence> influence = InputInfluence::measure(
+      loaded, campaign, outcome, estimates, trim, measures, inputs, progress);
+  if (!influence) return std::nullopt;
+  for (std::size_t i = 0; i < inputs.size(); ++i) {
+    if (!influence->is_valid(i, 0) || !influence->is_valid(i, 1)) return std::nullopt;
+  }
+  InputSampleResults results{kPredictedInputSamples, {}, {}};
+  for (std::size_t m = 0; m < measures.size(); ++m) {
+    const ServiceEstimates& nominal = estimates.services[measures[m].service];
+    InputSampleResults::Service& samples =
+        results.services.emplace_back(InputSampleResults::Service{nominal.name});
+    for (std::size_t sample = 0; sample < kPredictedInputSamples; ++sample) {
+      std::vector<double> factors;
+      for (const std::vector<double>& of_input : sampler.factors())
+        factors.push_back(of_input[sample]);
+      const double ratio = influence->ratio(m, factors);
+      const auto scaled_share = [&](double share) {
+        return MeanWithVariance{std::min(1.0, ratio * share)};
+      };
+      samples.unavailability.push_back(scaled_share(nominal.unavailability.value));
+      samples.outages_per_year.push_back({ratio * nominal.outages_per_year.value});
+      samples.failed_request_share.push_back(
+          scaled_share(failed_request_share(nominal).value_or(nominal.unavailability).value));
+    }
+  }
+  return summarise_input_samples(topology, sampler, results, {});
+}
+
 }  // namespace
+
+std::pair<double, double> range_with_input_uncertainty(const ServiceUncertainty& uncertainty,
+                                                       const ServiceEstimates& nominal,
+                                                       bool is_of_requests) {
+  const Estimate interval =
+      is_of_requests ? failed_request_share(nominal).value_or(Estimate{}) : nominal.unavailability;
+  const MeasureUncertainty& sampled =
+      is_of_requests ? uncertainty.failed_request_share : uncertainty.unavailability;
+  return {std::min(sampled.p05, interval.low), std::max(sampled.p95, interval.high)};
+}
 
 LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std::size_t sample,
                                std::size_t samples) {
@@ -248,34 +319,15 @@ std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const std::function<void(double)>& progress, const SimulatedEventFilter& trim) {
   const LazilyCompiledTopology& topology = *loaded.topology;
   if (topology.uncertainty_ranges.empty() || outcome.summary.runs == 0) return std::nullopt;
-  std::size_t samples = kDefaultInputSamples;
-  InputSampler sampler(loaded, campaign, samples, trim, &outcome);
-  const RunsPerSampleChooser chooser(topology, sampler, outcome);
-  const auto cpu_s = [&](RunsPerSample runs) {
-    return static_cast<double>(samples) * chooser.cpu_per_sample_s(runs);
-  };
-  RunsPerSample runs = chooser.minimum(kMinRunsPerInputSample);
-  const bool is_slow = cpu_s(runs) > kSlowInputSamplingCpu_s;
-  if (is_slow) {
-    samples = kSlowModelInputSamples;
-    sampler.set_sample_count(samples);
-    runs = chooser.minimum(1);
-  }
-  if (cpu_s(runs) > kMaxInputSamplingCpu_s) return std::nullopt;
   try {
-    InputSampleResults results;
     if (progress) progress(0.0);
-    const double max_cpu_s =
-        is_slow ? kMaxCpuGrowthForSlowModel * cpu_s(runs) : kMaxInputSamplingCpu_s;
-    if (!sampler.simulate_until(kPilotInputSamples, runs, results)) return std::nullopt;
-    const RunsPerSample pilot_runs = std::exchange(runs, chooser.after_pilot(results, runs));
-    if (cpu_s(runs) > max_cpu_s) runs = pilot_runs;
-    if (runs != pilot_runs) results = {};
-    const auto report_progress = [&](std::size_t done) {
-      if (progress) progress(static_cast<double>(done) / static_cast<double>(samples));
-    };
-    if (!sampler.simulate_until(samples, runs, results, report_progress)) return std::nullopt;
-    return summarise_input_samples(topology, sampler, results, runs);
+    std::optional<InputUncertainty> uncertainty = sample_if_affordable(
+        loaded, InputSampler(loaded, campaign, kDefaultInputSamples, trim, &outcome), outcome,
+        progress);
+    if (!uncertainty)
+      uncertainty = predict_from_influences(loaded, campaign, outcome, trim, progress);
+    if (uncertainty) uncertainty->is_only_a_range = true;
+    return uncertainty;
   } catch (const std::invalid_argument&) {
     // An invalid sample is reported only if the user asked for this analysis.
     return std::nullopt;

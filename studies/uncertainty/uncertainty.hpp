@@ -5,9 +5,10 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "studies/estimate/campaign.hpp"
+#include "studies/estimate/estimates.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trim.hpp"
 
@@ -39,7 +40,16 @@ struct InputUncertainty {
   std::vector<ServiceUncertainty> services;  ///< top-level services only
   /// Probability of meeting each of `Estimates::objectives`, averaged over all samples.
   std::vector<double> objective_met_probabilities = {};
+  /// If true, only `range_with_input_uncertainty` and the dominant inputs are reliable.
+  bool is_only_a_range = false;
 };
+
+/// Returns the 90 % range of the share of failed requests or of the unavailability, widened to
+/// cover its confidence interval. If failed requests exceed the downtime, only their range is
+/// reliable.
+std::pair<double, double> range_with_input_uncertainty(const ServiceUncertainty& uncertainty,
+                                                       const ServiceEstimates& nominal,
+                                                       bool is_of_requests);
 
 /// Draws `samples` sets of inputs as a Latin hypercube (McKay, Beckman, Conover, Technometrics 21,
 /// 1979), and simulates each with its own seed after applying `trim`. An input is triangular over
@@ -57,9 +67,10 @@ InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign&
                                        const SimulatedEventFilter& trim = {},
                                        const CampaignOutcome* nominal = nullptr);
 
-/// Like `propagate_uncertainty`, for an existing outcome, with only as many runs per sample as it
-/// takes to tell the effect of the inputs from simulation noise. Returns nullopt
-/// if no input has a range, it would take too long, a sample is invalid, or it is interrupted.
+/// Finds the range for an existing outcome, at about the cost of that outcome: like
+/// `propagate_uncertainty` if enough runs per sample are that cheap, else by influence.hpp. Returns
+/// nullopt if no input has a range, it would take too long, a sample is invalid, or on an
+/// interrupt.
 std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
     const std::function<void(double share)>& progress = {}, const SimulatedEventFilter& trim = {});

@@ -509,10 +509,10 @@ void run_branch_pilot(const System& system, const Campaign& campaign, const Warm
 std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
                                                      const WarmUp& warm_up,
                                                      std::shared_ptr<const BranchPlan> plan,
-                                                     std::uint32_t runs,
+                                                     std::uint32_t first_run, std::uint32_t runs,
                                                      const std::atomic<bool>& cancelled) {
   return RareEventBlockWorker(system, campaign, warm_up, std::move(plan))
-      .simulate_runs(0, runs, kRunsPerBlock, cancelled)
+      .simulate_runs(first_run, runs, kRunsPerBlock, cancelled)
       .summary;
 }
 

@@ -69,11 +69,11 @@ std::shared_ptr<const BranchPlan> adapt_branch_plan(const System& system, const 
                                                     const WarmUp& warm_up, const BranchPlan& known,
                                                     const std::atomic<bool>& cancelled);
 
-/// Simulates runs 0 to `runs` - 1 with their branches. Returns null if cancelled.
+/// Simulates `runs` runs with their branches. Returns null if cancelled.
 std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
                                                      const WarmUp& warm_up,
                                                      std::shared_ptr<const BranchPlan> plan,
-                                                     std::uint32_t runs,
+                                                     std::uint32_t first_run, std::uint32_t runs,
                                                      const std::atomic<bool>& cancelled);
 
 /// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of

@@ -76,6 +76,8 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
     {"independent_parts", "Number of independent subsystems that were solved separately"},
     {"input_hash", "Hash of the topology; it changes when the topology changes"},
     {"input_sd", "Standard deviation due to input uncertainty"},
+    {"range_with_input_uncertainty",
+     "The summary's 90 % range, by service: of `unavailability`, `failed_request_share` or both"},
     {"input_uncertainty", "Spread of the results due to the uncertainty ranges of the inputs"},
     {"inputs", "Number of inputs that have an uncertainty range"},
     {"inside", "Whether the exact value is inside the simulation's confidence interval"},

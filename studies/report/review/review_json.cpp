@@ -140,6 +140,11 @@ std::string review_json(const Review& review, const ImportResult& imported,
   json["changes"] = Json::array();
   for (const ReviewedChange& change : review.changes)
     json["changes"].push_back(reviewed_change_json(change, review));
+  if (const std::optional<RateReversal>& reversal = review.rate_reversal) {
+    json["first_advice_changes_if"] = {{"input", reversal->input_name},
+                                       {"value", reversal->value_text},
+                                       {"better_change", reversal->better_change.id}};
+  }
   if (review.lost_writes) json["lost_writes_per_year"] = estimate_json(*review.lost_writes);
   json["data_changes"] = Json::array();
   for (const ReviewedDataChange& change : review.data_changes)
@@ -173,6 +178,13 @@ std::string review_output_schema() {
       command_output_schema(
           "review", required,
           {{"stopped_by", {{"enum", {"time", "interrupt"}}}},
+           {"first_advice_changes_if",
+            with_description(
+                object_schema_of(
+                    {{"input", with_description(kStringType, "The guessed input")},
+                     {"value", with_description(kStringType, "An end of its uncertainty range")},
+                     {"better_change", with_description(kStringType, "The id of the change")}}),
+                "A plausible value of a guessed input at which another change saves more")},
            {"lost_writes_per_year", with_description(estimate, "With the files as they are")},
            {"data_changes", with_description(array_schema_of(data_change_schema(estimate)),
                                              "Changes that reduce lost writes")}}));

@@ -55,6 +55,13 @@ class ReviewWriter {
     if (review_.entries.empty()) return text;
     for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
       text.advice.push_back(advice(*change));
+    if (const std::optional<RateReversal>& reversal = review_.rate_reversal) {
+      text.notes.push_back(
+          {i18n_("Order"), i18n_("The first advice rests on a guess. If {} is {} instead of {}, "
+                                 "this probably saves more: {}",
+                                 reversal->input_name, reversal->value_text, reversal->nominal_text,
+                                 i18n_(reversal->better_change.title))});
+    }
     if (review_.lost_writes) {
       text.notes.push_back(
           {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes))});

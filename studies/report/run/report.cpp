@@ -9,6 +9,7 @@
 
 #include "engine/base/json.hpp"
 #include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 
@@ -192,6 +193,21 @@ Json input_uncertainty_json(const RunReportData& report) {
           {"services", services}};
 }
 
+Json input_ranges_json(const RunReportData& report) {
+  Json services = Json::object();
+  for (const ServiceUncertainty& s : report.input_uncertainty->services) {
+    const ServiceEstimates& nominal =
+        *std::ranges::find(report.estimates.services, s.service, &ServiceEstimates::name);
+    const auto add_range = [&](const char* key, bool is_of_requests) {
+      const auto [low, high] = range_with_input_uncertainty(s, nominal, is_of_requests);
+      services[s.service][key] = {{"low", low}, {"high", high}};
+    };
+    if (!failed_requests_exceed_downtime(nominal)) add_range("unavailability", false);
+    if (failed_request_share(nominal)) add_range("failed_request_share", true);
+  }
+  return services;
+}
+
 Json exact_comparison_json(const RunReportData& report) {
   Json json = {{"states", report.exact_solution->state_count},
                {"method", report.exact_solution->solver_name}};
@@ -285,9 +301,10 @@ std::string report_json(const RunReportData& report) {
                             {"warm_up_s", report.outcome.warm_up.length_s},
                             {"warm_up_end_found", report.outcome.warm_up.transient_end_found}};
   }
-  json["uncertainty"] = report.input_uncertainty != nullptr
-                            ? "simulation error and doubt about inputs"
-                            : "simulation error only";
+  const bool has_sampled_inputs =
+      report.input_uncertainty != nullptr && !report.input_uncertainty->is_only_a_range;
+  json["uncertainty"] =
+      has_sampled_inputs ? "simulation error and doubt about inputs" : "simulation error only";
   const Estimates& estimates = report.estimates;
   const RateReportingPeriod& basis = estimates.rate_basis;
   const Estimates per_run = scale_to_period(estimates, basis.period_years());
@@ -327,8 +344,9 @@ std::string report_json(const RunReportData& report) {
     objective["strict_verdict"] = strict_verdict_name(o, report.required_pass_fraction);
   }
   add_assumptions_json(json, estimates, report.required_pass_fraction);
+  if (has_sampled_inputs) json["input_uncertainty"] = input_uncertainty_json(report);
   if (report.input_uncertainty != nullptr)
-    json["input_uncertainty"] = input_uncertainty_json(report);
+    json["range_with_input_uncertainty"] = input_ranges_json(report);
   if (estimates.costs) {
     json["costs"] =
         with_per_run(costs_json(*estimates.costs), [&] { return costs_json(*per_run.costs); });

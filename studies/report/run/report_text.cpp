@@ -443,39 +443,6 @@ std::string costs_text(const CostEstimates& costs, const std::string& period,
 }
 
 /// Returns the section that compares input uncertainty with the sampling error of the downtime.
-std::string input_uncertainty_text(const RunReportData& report, const AnsiStyle& style) {
-  const InputUncertainty& uncertainty = *report.input_uncertainty;
-  const RateReportingPeriod& basis = report.estimates.rate_basis;
-  const std::string downtime = std::string("downtime ") + basis.label();
-  std::string out = "\n" + style.bold("Input uncertainty") +
-                    style.faint(fmt::format(
-                        "  {} drawn {} times from the ranges given, {} runs per sample",
-                        format_count(report.topology.uncertainty_ranges.size(), "input"),
-                        uncertainty.sample_count, format_integer(uncertainty.runs_per_sample))) +
-                    "\n";
-  for (const ServiceUncertainty& service : uncertainty.services) {
-    const MeasureUncertainty& u = service.unavailability;
-    const auto downtime_of = [&](double share) {
-      return format_duration(share * basis.period_years() * kYear_s);
-    };
-    const std::string name = uncertainty.services.size() > 1 ? service.service + ": " : "";
-    if (!(u.mean > 0)) {
-      out += labelled_line(downtime,
-                           name + "none seen in any sample; too few runs to estimate a range");
-      continue;
-    }
-    out += labelled_line(downtime, fmt::format("{}{} on average, standard error {}", name,
-                                               downtime_of(u.mean), downtime_of(u.standard_error)));
-    out += labelled_line("90 % range",
-                         fmt::format("{} to {}", downtime_of(u.p05), downtime_of(u.p95)));
-    out += labelled_line("from inputs", "standard deviation " + downtime_of(u.input_sd));
-    out += labelled_line("from simulation",
-                         fmt::format("standard deviation {} (random error of one sample)",
-                                     downtime_of(u.simulation_sd)));
-  }
-  return out;
-}
-
 std::string exact_comparison_text(const RunReportData& report, const AnsiStyle& style) {
   const bool has_horizon = report.exact_solution->services.front().horizon.has_value();
   std::string out = style.heading("comparison with the exact solution",

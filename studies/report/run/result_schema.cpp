@@ -162,6 +162,8 @@ std::string run_output_schema() {
                                               {"samples", kUnsignedType},
                                               {"runs_each", kUnsignedType},
                                               {"services", map_schema_of(service_uncertainty)}})},
+      {"range_with_input_uncertainty", map_schema_of(map_schema_of(object_schema_of(
+                                           {{"low", kNumberType}, {"high", kNumberType}})))},
       {"assumed_repair_s", kNumberType},
       {"import", import_summary_schema()}};
   return schema_document_text(

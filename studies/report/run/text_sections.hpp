@@ -25,6 +25,9 @@ std::string group_text(const Topology& topology, const GroupEstimates& g, const 
 std::string objective_details_text(const RunReportData& report, const ObjectiveEstimate& o,
                                    const AnsiStyle& style);
 
+/// `report.input_uncertainty` must be set.
+std::string input_uncertainty_text(const RunReportData& report, const AnsiStyle& style);
+
 /// Takes the estimates per year. Returns "" if nothing is assumed.
 std::string assumption_details_text(const Estimates& estimates, const AnsiStyle& style);
 

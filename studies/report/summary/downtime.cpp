@@ -52,11 +52,8 @@ std::string input_uncertainty_summary(const SummaryContext& context, const Servi
   const Estimate nominal =
       is_of_requests ? failed_request_share(s).value_or(Estimate{}) : s.unavailability;
   if (is_negligible_unavailability(nominal.value)) return {};
-  const MeasureUncertainty& sampled =
-      is_of_requests ? uncertainty->failed_request_share : uncertainty->unavailability;
+  const auto [low, high] = range_with_input_uncertainty(*uncertainty, s, is_of_requests);
   const Localiser& i18n = context.i18n;
-  const double low = std::min(sampled.p05, nominal.low);
-  const double high = std::max(sampled.p95, nominal.high);
   const double period_s = context.estimates.rate_basis.period_years() * kYear_s;
   const std::string nines = is_negligible_unavailability(low) ? "≥ " + nines_text(high)
                             : nines_text(low) == nines_text(high)

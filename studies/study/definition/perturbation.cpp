@@ -13,13 +13,6 @@
 namespace nines {
 namespace {
 
-const UncertaintyRange* find_uncertainty_range(const Topology& topology,
-                                               const NumericModelInput& input) {
-  const auto it = std::ranges::find(topology.uncertainty_ranges, input.span.begin,
-                                    [](const UncertaintyRange& d) { return d.span.begin; });
-  return it == topology.uncertainty_ranges.end() ? nullptr : &*it;
-}
-
 std::string scale_leading_number(const std::string& text, double multiplier) {
   const std::size_t number_length = number_prefix_length(text);
   const double value = parse_number(text.substr(0, number_length)).value.value_or(0.0);
@@ -58,6 +51,13 @@ std::string path_with_range_wildcard(const std::string& path) {
   const std::size_t open = path.find('[');
   const std::size_t close = path.find(']', open);
   return close == std::string::npos ? path : path.substr(0, open) + "*" + path.substr(close + 1);
+}
+
+const UncertaintyRange* find_uncertainty_range(const Topology& topology,
+                                               const NumericModelInput& input) {
+  const auto it = std::ranges::find(topology.uncertainty_ranges, input.span.begin,
+                                    [](const UncertaintyRange& d) { return d.span.begin; });
+  return it == topology.uncertainty_ranges.end() ? nullptr : &*it;
 }
 
 std::string perturbed_input_text(const Topology& topology, const NumericModelInput& input,

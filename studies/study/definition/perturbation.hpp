@@ -15,6 +15,10 @@ struct InputPerturbation {
 /// Returns `path` with its first name range, such as "[1..4]", replaced by "*".
 std::string path_with_range_wildcard(const std::string& path);
 
+/// Returns null if `input` has no range.
+const UncertaintyRange* find_uncertainty_range(const Topology& topology,
+                                               const NumericModelInput& input);
+
 /// Returns the text of `input` times `multiplier`. Scales each duration of a distribution, and the
 /// odds of a probability that is halved or doubled. An input with an uncertainty range goes to the
 /// low end of that range if `multiplier` < 1, and otherwise to the high end.

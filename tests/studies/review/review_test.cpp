@@ -31,6 +31,7 @@ struct Tier {
   double repair_min;
   std::string entry = "shop";
   int servers = 1;
+  std::string mttf_range = {};
 };
 
 struct TierEdit {
@@ -46,8 +47,8 @@ std::string tiers_yaml(const std::vector<Tier>& tiers) {
   std::map<std::string, std::vector<std::string>> tiers_by_entry;
   for (const Tier& tier : tiers) {
     components += fmt::format(
-        "  {}-[1..{}]: {{kind: node, failures: {{crash: {{mttf: {}d, mttr: {}min}}}}}}\n",
-        tier.name, tier.servers, 365.0 / tier.failures_per_year, tier.repair_min);
+        "  {}-[1..{}]: {{kind: node, failures: {{crash: {{mttf: {}d{}, mttr: {}min}}}}}}\n",
+        tier.name, tier.servers, 365.0 / tier.failures_per_year, tier.mttf_range, tier.repair_min);
     groups += fmt::format("  {0}: {{policy: active_active, members: {0}-*}}\n", tier.name);
     tiers_by_entry[tier.entry].push_back(tier.name);
   }
@@ -118,6 +119,19 @@ ImportResult shop_with_four_tiers() {
                     {.id = "third-web", .tier = "web", .servers = 3, .follows = "second-web"},
                     {.id = "slow-db", .tier = "db", .repair_min = 5},
                     {.id = "fast-cache", .tier = "cache", .repair_min = 1}});
+}
+
+TEST(Review, SaysIfTheFirstAdviceDependsOnAGuessedRate) {
+  const auto review_text = [](const std::string& range) {
+    const ImportResult imported =
+        import_of({{"cache", 10, 12, "shop", 1, range}, {"web", 20, 4}},
+                  {{.id = "second-web", .tier = "web", .servers = 2},
+                   {.id = "fast-cache", .tier = "cache", .repair_min = 1}});
+    return plain_text(review_configuration(imported), imported);
+  };
+  // A fast cache saves 110 min, and 40 min at 100 days. A second web server saves 80 min.
+  expect_phrases(review_text(" (30d..100d)"), {"The first advice rests on a guess", "100d"});
+  EXPECT_EQ(review_text(" (10d..45d)").find("The first advice"), std::string::npos);
 }
 
 TEST(Review, RanksChangesByWhatEachSavesAlone) {

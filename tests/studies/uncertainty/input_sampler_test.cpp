@@ -67,7 +67,7 @@ TEST(InputSamples, GetMoreRunsForANarrowRange) {
   EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(1.25), 0.07);
 }
 
-TEST(InputSamples, AreFewerAndHaveOneRunForASlowModel) {
+TEST(InputSamples, ArePredictedForASlowModel) {
   const LoadResult loaded = load_servers(1, "f: {mttf: 10d, mttr: 100s (10s..1000s)}");
   const Campaign campaign = plain_campaign(64);
   CampaignOutcome outcome = run_campaign(loaded.topology->system(), campaign);
@@ -75,13 +75,12 @@ TEST(InputSamples, AreFewerAndHaveOneRunForASlowModel) {
   const InputUncertainty uncertainty =
       propagate_uncertainty_within_cpu_budget(loaded, campaign, outcome)
           .value_or(InputUncertainty{});
-  EXPECT_EQ(uncertainty.sample_count, 30U);
-  EXPECT_EQ(uncertainty.runs_per_sample, 1U);
+  EXPECT_EQ(uncertainty.runs_per_sample, 0U);
   const MeasureUncertainty& u = uncertainty.services.at(0).unavailability;
-  EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(10.0), 0.6);
+  EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(10.0), 0.05);
 }
 
-TEST(InputSamples, GiveNoTooNarrowRangeIfASlowModelLeavesMostlyNoise) {
+TEST(InputSamples, GiveANarrowRangeOfASlowModelWithoutNoise) {
   const LoadResult loaded = load_servers(1, "f: {mttf: 10d, mttr: 100s (90s..111s)}");
   Campaign campaign = plain_campaign(64);
   for (campaign.seed = 1; campaign.seed <= 6; ++campaign.seed) {
@@ -91,7 +90,8 @@ TEST(InputSamples, GiveNoTooNarrowRangeIfASlowModelLeavesMostlyNoise) {
         propagate_uncertainty_within_cpu_budget(loaded, campaign, outcome)
             .value_or(InputUncertainty{});
     const MeasureUncertainty& u = uncertainty.services.at(0).unavailability;
-    EXPECT_GT(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(1.11)) << campaign.seed;
+    EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(1.11), 0.005)
+        << campaign.seed;
   }
 }
 
