@@ -1,6 +1,7 @@
 // Benchmarks nines, through its public API with all default measures, beside a peer that simulates
 // the same model: a minimal C++ loop, or SimPy. The two take turns and are measured in CPU time, so
 // their ratio holds on a busy machine. Each line ends with the estimates of both, per year.
+#include <cmath>
 #include <cstdint>
 #include <cstdio>
 #include <functional>
@@ -13,8 +14,10 @@
 
 #include "studies/estimate/campaign.hpp"
 #include "studies/estimate/estimates.hpp"
+#include "studies/estimate/measures.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/simulate.hpp"
 #include "tests/bench/baselines.hpp"
 #include "tests/bench/harness.hpp"
 #include "tests/bench/large_model.hpp"
@@ -124,6 +127,52 @@ void beside(benchmark::State& state, const std::string& yaml, double years_per_r
   state.counters["speed_ratio"] = theirs.us_per_year() / ours.us_per_year();
   state.SetLabel(format_estimates(ours, theirs));
 }
+
+/// Times `nines run --precision 1%` with all its checks. A peer has only plain runs, and these vary
+/// as much as those of nines. Its time is that of one batch, scaled to the runs that it would need.
+void time_to_answer(benchmark::State& state, const std::string& yaml, const char* measure,
+                    std::uint64_t batch_runs, const Peer& peer) {
+  constexpr double kPrecision = 0.01;
+  const LazilyCompiledTopologyPtr topology = load_yaml(yaml);
+  Campaign batch;
+  batch.runs = batch_runs;
+  batch.threads = 1;
+  const System& system = topology->system();
+  const Estimates plain = estimate(system, batch, run_campaign(system, batch).summary);
+  const double width =
+      relative_half_width(estimates_for_measure(plain, measure).at(0).value_or(Estimate{}));
+  const double peer_years = simulated_years(batch) * std::pow(width / kPrecision, 2);
+  Campaign precise = batch;
+  precise.sampling = Sampling::with_rare_events;
+  precise.runs = kMaxRuns;
+  precise.precision = kPrecision;
+  precise.precision_measure = measure;
+  double our_cpu_s = 0.0;
+  SimulatorTotals theirs;
+  for (auto _ : state) {
+    ++precise.seed;
+    const double start_s = process_cpu_s();
+    simulate(*topology, precise);
+    our_cpu_s += process_cpu_s() - start_s;
+    peer(batch, theirs);
+  }
+  state.counters["nines_s"] = our_cpu_s / static_cast<double>(state.iterations());
+  state.counters["peer_s"] = 1e-6 * theirs.us_per_year() * peer_years;
+  state.counters["speed_ratio"] = state.counters["peer_s"] / state.counters["nines_s"];
+}
+
+BENCHMARK_CAPTURE(time_to_answer, small_loop, read_bench_file("small.yaml"), "unavailability",
+                  400'000, loop(SmallModelBaselineSimulator()));
+BENCHMARK_CAPTURE(time_to_answer, medium_loop, read_bench_file("medium.yaml"), "unavailability",
+                  100'000, loop(MediumModelBaselineSimulator()));
+BENCHMARK_CAPTURE(time_to_answer, pair_loop, read_bench_file("pair.yaml"), "unavailability",
+                  100'000, loop(PairBaselineSimulator()));
+BENCHMARK_CAPTURE(time_to_answer, pair_simpy, read_bench_file("pair.yaml"), "unavailability",
+                  100'000, simpy("pair", 1000));
+BENCHMARK_CAPTURE(time_to_answer, pods_loop, read_bench_file("autoscaled_pods.yaml"),
+                  "failed_requests_per_year", 256, loop(PodsBaselineSimulator()));
+BENCHMARK_CAPTURE(time_to_answer, pods_simpy, read_bench_file("autoscaled_pods.yaml"),
+                  "failed_requests_per_year", 256, simpy("pods", 10));
 
 BENCHMARK_CAPTURE(beside, small_1_year_loop, read_bench_file("small.yaml"), 1, 20'000,
                   loop(SmallModelBaselineSimulator()));
