@@ -40,7 +40,7 @@ struct CheckedAssumption : Assumption {
 };
 
 struct AssumptionEffects {
-  std::vector<CheckedAssumption> assumptions;  ///< the one that hides most comes first
+  std::vector<CheckedAssumption> assumptions;  ///< by decreasing effect on downtime
   /// The top-level services; empty if no assumption has typical values, or no run finished.
   std::vector<TypicalServiceFigures> services = {};
   std::uint64_t runs = 0;

@@ -51,7 +51,7 @@ std::vector<CheckFinding> find_new_spofs(const LazilyCompiledTopology& baseline,
     findings.push_back(
         {"spof:" + name, fmt::format("`{}` becomes a single point of failure", name)});
   };
-  // A new group that takes the place of one that is gone has only been renamed.
+  // A new group that replaces a removed one is treated as a rename.
   auto renamed = std::ranges::count_if(
       before.groups, [&](const std::string& name) { return !after.all_groups.contains(name); });
   for (const std::string& name : after.groups) {

@@ -54,7 +54,7 @@ class ImpactPredictor {
     const auto add = [&](double transient_s, double lasting_share, std::vector<ImpactClass>& list) {
       const double size_s = kPredictionSafetyFactor * (transient_s + lasting_share * repair_s);
       if (size_s > 0) list.push_back({events, size_s});
-      // However many repairs the runs saw, they may have missed a long one that outweighs them.
+      // One unsampled long repair can dominate the mean, so count this whole impact as unseen.
       if (lasting_share > 0 && has_heavy_tailed_repair(arrival)) {
         list.push_back(
             {events * repair_s / campaign_.horizon_s, lasting_share * campaign_.horizon_s});

@@ -164,7 +164,7 @@ GroupSettings redis(const StoreInstallation& store) {
       .set("manual_failover", example("mysql-asynchronous").value("manual_failover"));
 }
 
-/// AWS publishes no detection time, so that of Sentinel stands in for it.
+/// AWS publishes no detection time, so Redis Sentinel's is used.
 GroupSettings elasticache(const StoreInstallation& store) {
   GroupSettings group = store.settings.is_on("automatic_failover_enabled")
                             ? example("redis-sentinel").erase("quorum")

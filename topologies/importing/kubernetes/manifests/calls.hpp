@@ -16,7 +16,7 @@ enum class Sign : unsigned char {
   init_container,
   shared_config_map,
   mounted_config_map,
-  secret,  ///< a Secret whose name is that of a data store, or one that its operator creates
+  secret,  ///< a Secret named after a data store, or created by the store's operator
   network_policy
 };
 
