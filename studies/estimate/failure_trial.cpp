@@ -15,6 +15,8 @@ constexpr double kLoadProfileWeek_s = 7 * 86400.0;
 // A failure trial that is still recovering at these limits is classified in its current state.
 constexpr double kMaxTrialLength_s = 10 * 365 * 86400.0;
 constexpr int kMaxTrialSteps = 20'000;
+// From this size on, a repair and its recovery cost less than a copy of the healthy state.
+constexpr std::size_t kMinEventSourcesForUndo = 1'000;
 constexpr SimulatorOptions kWithoutFailures{.failure_acceleration = 1e-200};
 
 bool is_load_profile_timer(const Timer& timer) { return timer.role == TimerRole::load_profile; }
@@ -162,6 +164,28 @@ FailureInjectionTrial::FailureInjectionTrial(const System& system, double start_
   }
   for (std::size_t i = model_.failure_modes.size(); i < is_background_timer_.size(); ++i)
     is_background_timer_[i] = healthy_run_.current_state().scheduled_events[i].is_pending();
+  can_undo_by_repair_ = model_.event_source_count() >= kMinEventSourcesForUndo &&
+                        model_.fluids.empty() &&
+                        !(healthy_run_.next_event_time_s() < kMaxTrialLength_s);
+  for (std::uint32_t v = 0; v < model_.variables.size(); ++v) {
+    if (!model_.variables[v].is_bookkeeping) lasting_variables_.push_back(v);
+  }
+}
+
+bool FailureInjectionTrial::undo_by_repair(const std::vector<FailureModeId>& modes) {
+  if (!can_undo_by_repair_) return false;
+  for (const FailureModeId mode : modes) {
+    if (run_with_failure_.has_failed(mode)) run_with_failure_.finish_repair(mode);
+  }
+  run_until_settled(run_with_failure_, [](double) {});
+  const State& state = run_with_failure_.current_state();
+  const State& healthy = healthy_run_.current_state();
+  return !(run_with_failure_.next_event_time_s() < state.now_s + kMaxTrialLength_s) &&
+         std::ranges::all_of(
+             lasting_variables_,
+             [&](std::uint32_t v) { return state.variables[v] == healthy.variables[v]; }) &&
+         state.mode_failed == healthy.mode_failed &&
+         state.down_reason_counts == healthy.down_reason_counts;
 }
 
 void FailureInjectionTrial::add_downtime(double until_s) {
@@ -237,9 +261,12 @@ const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_permanently(
   for (std::size_t s = 0; s < services_.size(); ++s) classify_outcome(*services_[s], outcomes_[s]);
   for (const FailureModeId mode : modes)
     draws_.set_event_suppressed(model_.event_source(mode), false);
+  if (has_reacted_to_failure_) {
+    must_reset_run_with_failure_ = attempt > 0 || !undo_by_repair(modes);
+    return outcomes_;
+  }
   // If no mechanism reacted, a repair restores the healthy state more cheaply than a copy.
-  for (const FailureModeId mode : has_reacted_to_failure_ ? std::vector<FailureModeId>{} : modes)
-    run_with_failure_.finish_repair(mode);
+  for (const FailureModeId mode : modes) run_with_failure_.finish_repair(mode);
   must_reset_run_with_failure_ =
       run_with_failure_.event_and_wake_count() != work_before ||
       std::ranges::any_of(modes, [&](FailureModeId mode) {

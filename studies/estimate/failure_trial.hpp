@@ -74,6 +74,8 @@ class FailureInjectionTrial {
   template <class BeforeStep>
   void run_until_settled(Simulator& run, const BeforeStep& before_step);
   bool has_recovery_timer_pending(const Simulator& run) const;
+  /// Repairs `modes` and lets the system recover. Returns true if it is then in the healthy state.
+  bool undo_by_repair(const std::vector<FailureModeId>& modes);
   void add_downtime(double until_s);
   void classify_outcome(const CompiledService& service, FailureTrialOutcome& outcome) const;
 
@@ -84,6 +86,8 @@ class FailureInjectionTrial {
   Simulator run_with_failure_;
   bool has_reacted_to_failure_ = false;
   bool must_reset_run_with_failure_ = true;  ///< `run_with_failure_` differs from `healthy_run_`
+  bool can_undo_by_repair_ = false;  ///< the model is large, and its healthy state is timeless
+  std::vector<std::uint32_t> lasting_variables_;  ///< all but those for bookkeeping
   /// By `EventSourceId`: the timer is pending even without a failure.
   std::vector<bool> is_background_timer_;
   std::vector<FailureTrialOutcome> outcomes_;

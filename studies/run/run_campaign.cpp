@@ -237,6 +237,17 @@ class CampaignRunner {
         break;
       }
     }
+    if (campaign_.sampling == Sampling::as_needed &&
+        system_.components.size() * system_.services.size() > kMaxComponentsTimesServices)
+      refine_with_plain_runs();
+  }
+
+  /// Spends the budget of rare-event sampling on plain runs, if that makes the summary precise.
+  void refine_with_plain_runs() {
+    if (is_interrupted_or_timed_out() || outcome_.summary.runs < campaign_.runs) return;
+    const std::uint64_t runs =
+        affordable_runs_for_fine_precision(system_, campaign_, outcome_.summary);
+    if (runs > 0) run_plain_blocks(runs, [] { return false; });
   }
 
   void run_plain_blocks(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {

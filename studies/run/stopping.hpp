@@ -18,6 +18,9 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
 /// Returns roughly how many plain runs bring the downtime of all services to `kDefaultPrecision`.
 double runs_for_default_precision(const System& system, const Campaign& campaign,
                                   const RunsSummary& summary, const Topology* topology);
+/// Returns how many more plain runs bring the summary's downtime to 5 %; 0 if too many.
+std::uint64_t affordable_runs_for_fine_precision(const System& system, const Campaign& campaign,
+                                                 const RunsSummary& summary);
 /// True if the measure with this key counts lost writes or loss events.
 bool is_data_loss_measure(const std::string& measure);
 /// True if some group can lose writes or all data, and the runs have seen too few such losses.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "engine/base/stable_sort.hpp"
 #include "engine/solve/critical_elements.hpp"
 #include "models/mechanisms/maintenance/maintenance.hpp"
 #include "topologies/structure/interchangeable.hpp"
@@ -27,6 +28,18 @@ std::vector<std::size_t> find_symmetry_representatives(const StructureFunction& 
   return representative;
 }
 
+/// Returns, for each component, its position in its last group. The first members of all groups can
+/// usually fail together, so in this order a few large batches clear all candidates.
+std::vector<std::size_t> positions_in_groups(const Topology& topology) {
+  std::vector<std::size_t> positions(topology.components.size());
+  for (const TopologyGroup& group : topology.groups) {
+    for (std::size_t m = 0; m < group.members.size(); ++m) {
+      if (!group.members[m].is_group) positions[group.members[m].index] = m + 1;
+    }
+  }
+  return positions;
+}
+
 }  // namespace
 
 std::vector<MaintenanceImpact> find_risky_maintenance_windows(
@@ -37,11 +50,15 @@ std::vector<MaintenanceImpact> find_risky_maintenance_windows(
   const std::vector<std::size_t> representative = find_symmetry_representatives(function, relevant);
   ComponentStates up(topology.components.size(), 1);
   const ShardPrimaryMajorityChecker quorum(function);
-  const auto spofs_among = [&](const std::vector<std::size_t>& candidates) {
+  const std::vector<std::size_t> positions = positions_in_groups(topology);
+  const auto spofs_among = [&](std::vector<std::size_t> candidates) {
     const ComponentStates before = up;
-    return find_critical_elements(candidates, up, [&] {
+    sort_stably(candidates, {}, [&](std::size_t c) { return positions[c]; });
+    std::vector<std::size_t> spofs = find_critical_elements(candidates, up, [&] {
       return function.is_available(up) && quorum.explain_quorum_loss(before, up).empty();
     });
+    std::ranges::sort(spofs);
+    return spofs;
   };
   std::vector<std::size_t> candidates(relevant.begin(), relevant.end());
   std::erase_if(candidates, [&](std::size_t c) { return representative[c] != c; });

@@ -19,7 +19,6 @@ namespace nines {
 namespace {
 
 // docs/methods/rare-event-sampling.md explains these constants.
-constexpr std::size_t kMaxComponentsTimesServices = 30'000;
 constexpr double kRareThresholdPerRun = 0.3;
 // A random source that occurs less often than this per block of runs is forced.
 constexpr double kMinNaturalEventsPerBlock = 8.0;

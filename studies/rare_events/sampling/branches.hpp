@@ -39,6 +39,9 @@
 
 namespace nines {
 
+/// Nothing is forced in a larger model.
+inline constexpr std::size_t kMaxComponentsTimesServices = 30'000;
+
 /// The failure sets to force and the number of branches to start. A plan holds no reference to the
 /// `System`, so it can be cached.
 struct BranchPlan;

@@ -1,4 +1,5 @@
 // Tests that a large model gets few runs, unless a rare cause could change its answer.
+#include "studies/estimate/failure_trial.hpp"
 #include "studies/rare_events/estimates/predicted_impacts.hpp"
 #include "tests/studies/run/large_models.hpp"
 
@@ -41,6 +42,20 @@ TEST(LargeModel, SamplesRareOverloadsBecauseCutSetsDoNotShowThem) {
   const Topology topology =
       topology_from_yaml(ChainOfTiers{.more_server_keys = ", capacity: 60/s"}.yaml());
   EXPECT_FALSE(can_predict_impacts(topology, *compile(topology), default_campaign(topology)));
+}
+
+TEST(LargeModel, HasTheSameSingleFailuresIfEachIsUndoneByItsRepair) {
+  const auto system = compile(topology_from_yaml(ChainOfTiers{.tiers = 300}.yaml()));
+  FailureInjectionTrial reused(*system, 0.0);
+  for (std::uint32_t mode = 0; mode < 12; ++mode) {
+    const std::vector modes{FailureModeId(mode)};
+    const FailureTrialOutcome expected =
+        FailureInjectionTrial(*system, 0.0).fail_permanently(modes).at(0);
+    const FailureTrialOutcome outcome = reused.fail_permanently(modes).at(0);
+    EXPECT_TRUE(expected.stays_down || expected.failed_request_s > 0);
+    EXPECT_EQ(outcome.stays_down, expected.stays_down);
+    EXPECT_NEAR(outcome.failed_request_s, expected.failed_request_s, 1e-6);
+  }
 }
 
 TEST(EqualShards, HaveTheSameEstimatesIfOnlyOneIsAddedUp) {
