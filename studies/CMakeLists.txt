@@ -8,13 +8,13 @@ set_source_files_properties(version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCL
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*.cpp run/*.cpp
   playback/*.cpp uncertainty/*.cpp study/*.cpp plan/*.cpp purchase/*.cpp fit/*.cpp
-  review/*.cpp)
+  review/*.cpp search/*.cpp)
 # Rare-event sampling spends its time here.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
 add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
-target_link_libraries(nines_studies PUBLIC nines_import PRIVATE SQLite::SQLite3
+target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE SQLite::SQLite3
   nines_quick)
 set_target_properties(nines_studies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 add_dependencies(nines_studies nines_version)

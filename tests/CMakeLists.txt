@@ -165,6 +165,10 @@ nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/stud
   LIBRARIES nines_studies SQLite::SQLite3)
 nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
   SOURCES support/apply_hint.cpp LIBRARIES nines_studies SQLite::SQLite3)
+foreach(suite Plan Optimum Review)
+  script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
+  set_tests_properties(search.${suite} PROPERTIES LABELS search TIMEOUT 1200 COST 50)
+endforeach()
 # MPI is optional, so also compile the code that a build without it uses.
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies)

@@ -5,7 +5,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS parts.yaml)
 configure_file(nines_parts.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_parts.hpp @ONLY)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text)/")
+list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text|editing/changes)/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp ${CMAKE_DL_LIBS}
   nines_quick)
@@ -41,9 +41,9 @@ file(GLOB sources CONFIGURE_DEPENDS layout/*.cpp)
 add_library(nines_layout STATIC ${sources})
 target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_quick)
 
-# Edits of a topology's text. Only the GUI and the tests link them, so nines builds without them.
-file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp)
-add_library(nines_editing STATIC EXCLUDE_FROM_ALL ${sources})
+# Edits of a topology's text.
+file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp editing/changes/*.cpp)
+add_library(nines_editing STATIC ${sources})
 target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
 
 install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)

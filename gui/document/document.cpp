@@ -232,11 +232,6 @@ QString Document::make_redundant(const QString& name) {
   return QString::fromStdString(clone);
 }
 
-bool Document::can_make_redundant(const QString& name) const {
-  EditableYamlText trial(text());
-  return !nines::make_redundant(trial, name.toStdString(), load_result_.data_files).empty();
-}
-
 void Document::set_text_from_editor(const std::string& typed_text) {
   if (typed_text == text()) return;
   undo_stack_.push(new TextEditCommand(*this, tr("Typing"), text(), typed_text,

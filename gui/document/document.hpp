@@ -74,8 +74,6 @@ class Document final : public QObject {
   /// Doubles a component, link or domain ("domain:rack-a") as one undo command; see redundancy.hpp.
   /// Returns the new element's name, or "" if a second one would not remove the weak point.
   QString make_redundant(const QString& name);
-  /// Tries `make_redundant` on a copy, which loads the design several times.
-  bool can_make_redundant(const QString& name) const;
   /// Replaces the text with the text editor's contents, as an undo command.
   void set_text_from_editor(const std::string& text);
   /// The clock that decides whether two edits are close enough in time to merge. Tests replace it.

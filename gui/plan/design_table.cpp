@@ -49,7 +49,7 @@ std::array<DesignCell*, kDesignColumnCount> make_design_cells(
   auto* verdict_cell = new DesignCell(verdict.text, rank);
   verdict_cell->setForeground(theme.*verdict.color);
   return {new DesignCell(QString::number(rank), rank),
-          new DesignCell(strip_html(formatter.design_name(design)), std::nullopt),
+          new DesignCell(strip_html(formatter.name_relative_to_best(design)), std::nullopt),
           figure(true, formatter.rounded_money_text(spending), spending),
           figure(true, report::purchase::total_cost_text(formatter, design.costs),
                  design.costs.total.value),

@@ -6,8 +6,10 @@
 #include <QHBoxLayout>
 #include <QMouseEvent>
 
+#include "engine/base/lists.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/searchable_list.hpp"
 #include "gui/style/typed_values.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "topologies/document/readable_name.hpp"
@@ -119,16 +121,13 @@ void OptionSection::clear_errors() {
 }
 
 void OptionSection::update_rows_from_design() {
-  constexpr std::size_t kMaxSizesChosenByDefault = 3;
   const LoadResult& design = document_.load_result();
   std::vector<Row> rows;
-  std::size_t size_count = 0;
   for (const DesignOption& option : list_group_options(design)) {
-    const bool is_chosen_by_default =
-        option.kind == DesignOption::Kind::group_size && ++size_count <= kMaxSizesChosenByDefault;
     const Row* const known = find_row(option_id(option));
-    Row& row = rows.emplace_back(known != nullptr ? *known : Row{option, is_chosen_by_default});
-    if (!row.has_typed_values || option.values_text.empty())
+    Row& row = rows.emplace_back(known != nullptr ? *known : Row{option, true});
+    if (!row.has_typed_values ||
+        (option.kind == DesignOption::Kind::replication && option.values_text.empty()))
       row.option.values_text = option.values_text;
   }
   const std::vector<DesignOption> inputs = list_input_options(design);
@@ -169,28 +168,22 @@ QString OptionSection::option_label(const DesignOption& option) const {
     case DesignOption::Kind::input:
       break;
   }
-  const std::vector<NumericModelInput>& inputs = topology().resolved_document->inputs;
-  return to_qstring(report::purchase::input_name(
-      report::Localiser(ui_language()),
-      *std::ranges::find(inputs, option.key_path, &NumericModelInput::key_path), {&topology()}));
+  return to_qstring(report::purchase::input_name(report::Localiser(ui_language()),
+                                                 input_of(topology(), option), {&topology()}));
 }
 
 void OptionSection::add_rows() {
   grid().setColumnStretch(1, 3);
   grid().setColumnStretch(2, 2);
   add_heading(Planning::tr("2. Options"),
-              Planning::tr("Every combination of the ticked options is simulated."));
+              Planning::tr("The search varies the ticked options, and the placement of members."));
   for (Row& row : rows_) add_option_rows(row);
   QPushButton* const add_button = make_button(ButtonRole::link, "add-option");
   add_button->setText(Planning::tr("Add an option…"));
   grid().addWidget(add_button, next_row(), 0, 1, -1, Qt::AlignLeft);
   register_control(add_button);
-  connect(add_button, &QPushButton::clicked, this, [this, add_button] {
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    populate_add_menu(*menu);
-    menu->popup(add_button->mapToGlobal(add_button->rect().bottomLeft()));
-  });
+  connect(add_button, &QPushButton::clicked, this,
+          [this, add_button] { offer_more_options(*add_button); });
 }
 
 void OptionSection::add_option_rows(Row& row) {
@@ -220,10 +213,11 @@ void OptionSection::add_option_rows(Row& row) {
     return QString();
   };
   if (lists_values) {
-    PlanField* const field =
-        add_field({"values " + id, label, QString(), read_values,
-                   [store_values](const QString& typed) { return store_values(to_utf8(typed)); }},
-                  grid_row, 2);
+    PlanField* const field = add_field(
+        {"values " + id, label,
+         kind == DesignOption::Kind::group_size ? Planning::tr("any") : QString(), read_values,
+         [store_values](const QString& typed) { return store_values(to_utf8(typed)); }},
+        grid_row, 2);
     field->setToolTip(Planning::tr("Comma-separated values"));
     field->setEnabled(row.is_chosen);
   }
@@ -267,26 +261,23 @@ void OptionSection::add_extra_price_rows(const QString& id, const QString& title
   add_price("run ", Planning::tr("Running (%1/month)"), "month", &DesignOption::extra_running_cost);
 }
 
-void OptionSection::populate_add_menu(QMenu& menu) {
-  const auto add_actions = [&](QMenu& target, const std::vector<DesignOption>& options) {
-    for (const DesignOption& option : options) {
-      const QString id = option_id(option);
-      if (find_row(id) != nullptr) continue;
-      target.addAction(option_label(option).replace("&", "&&"), this, [this, option, id] {
-        rows_.push_back({option, true, true});
+void OptionSection::offer_more_options(QWidget& button) {
+  std::vector<DesignOption> options = list_optional_parts(document_.load_result());
+  append(options, list_input_options(document_.load_result()));
+  std::erase_if(options, [&](const DesignOption& o) { return find_row(option_id(o)) != nullptr; });
+  QStringList labels;
+  for (const DesignOption& option : options) labels << option_label(option);
+  show_searchable_list(
+      button, Planning::tr("Search parts, times and rates"), labels,
+      [this, options](std::size_t chosen) {
+        const QString id = option_id(options[chosen]);
+        rows_.push_back({options[chosen], true, true});
         sync_with_design();
         QWidget* const field = find_field("values " + id);
-        (field != nullptr ? field : findChild<QWidget*>(id))->setFocus();
+        if (QWidget* const control = field != nullptr ? field : findChild<QWidget*>(id))
+          control->setFocus();
         Q_EMIT edited();
       });
-    }
-  };
-  add_actions(menu, list_optional_parts(document_.load_result()));
-  if (menu.isEmpty()) menu.addAction(Planning::tr("No part is optional"))->setEnabled(false);
-  menu.addSeparator();
-  QMenu* const inputs = menu.addMenu(Planning::tr("Other values of"));
-  add_actions(*inputs, list_input_options(document_.load_result()));
-  inputs->setEnabled(!inputs->isEmpty());
 }
 
 }  // namespace nines::gui

@@ -7,7 +7,7 @@
 #include <QMenu>
 
 #include "gui/plan/plan_section.hpp"
-#include "gui/plan/purchase_study_request.hpp"
+#include "studies/search/design_options.hpp"
 
 namespace nines::gui {
 
@@ -40,7 +40,7 @@ class OptionSection final : public PlanSection {
   void add_option_rows(Row& row);
   void add_indented_field(PlanField::Spec spec);
   void add_extra_price_rows(const QString& id, const QString& title);
-  void populate_add_menu(QMenu& menu);
+  void offer_more_options(QWidget& button);
   QString option_label(const DesignOption& option) const;
 
   std::vector<Row> rows_;

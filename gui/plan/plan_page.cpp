@@ -136,24 +136,16 @@ void PlanPage::use_study_file(const QString& path) {
 
 PlanPage::StudyLoader PlanPage::make_study_loader() const {
   if (!study_path_.isEmpty()) {
-    return [path = to_utf8(study_path_)] {
+    return [path = to_utf8(study_path_)](const DesignSearchOptions&) {
       LoadedStudy loaded = load_study_file(path);
       if (!loaded.study) throw std::runtime_error(format_study_errors(loaded));
       return loaded;
     };
   }
-  return [design = document_.load_result(), request = form_->study_request()] {
-    StudySourceTexts texts;
-    texts.study_path = "plan.yaml";
-    texts.topology_path = design.source.path();
-    texts.topology_text = design.source.text();
-    texts.data_files = design.data_files;
-    texts.study_text = make_study_yaml(design, request, texts.topology_path);
-    LoadedStudy loaded = load_study(std::move(texts));
-    if (loaded.study) return loaded;
-    throw Error<std::runtime_error>(loaded.diagnostics.empty()
-                                        ? verbatim(format_study_errors(loaded))
-                                        : loaded.diagnostics.front().message);
+  return [design = document_.load_result(),
+          request = form_->study_request()](DesignSearchOptions options) {
+    options.request = request;
+    return search_designs(design, std::move(options));
   };
 }
 
@@ -176,15 +168,6 @@ void PlanPage::start_cheapest_design_search() {
 
 BackgroundTask::Completion PlanPage::search(
     const StudyLoader& load, const std::shared_ptr<std::atomic<bool>>& stop_requested) {
-  std::shared_ptr<const LoadedStudy> study;
-  try {
-    study = std::make_shared<const LoadedStudy>(load());
-  } catch (const DesignOptionError& error) {
-    return [this, error] {
-      show_view(View::inputs);
-      if (!is_result_stale_) form_->show_error(error);
-    };
-  }
   const auto post = [&](const std::function<void()>& update) {
     QMetaObject::invokeMethod(
         this,
@@ -193,6 +176,22 @@ BackgroundTask::Completion PlanPage::search(
         },
         Qt::QueuedConnection);
   };
+  const auto show_count = [&](std::size_t designs) {
+    post([this, designs] {
+      progress_text_ = tr("Searching. Designs so far: %1").arg(designs);
+      update_view();
+    });
+  };
+  std::shared_ptr<const LoadedStudy> study;
+  try {
+    study = std::make_shared<const LoadedStudy>(
+        load({.interrupted = stop_requested.get(), .progress = show_count}));
+  } catch (const DesignOptionError& error) {
+    return [this, error] {
+      show_view(View::inputs);
+      if (!is_result_stale_) form_->show_error(error);
+    };
+  }
   const auto make_result_update = [&](const PurchaseAnalysis& analysis) {
     return [this, study, result = std::make_shared<const PurchaseAnalysis>(analysis)] {
       if (!purchase_analysis_) show_progress(PurchaseAnalysisOptions::Stage::comparison, 0.0);
@@ -265,7 +264,9 @@ void PlanPage::open_design(std::size_t index) {
     return;
   }
   Q_EMIT open_design_requested(
-      to_qstring(expanded_text_of_variant(base, design)),
+      to_qstring(study_->study->search && design.data_files.contents.empty()
+                     ? design.source.text()
+                     : expanded_text_of_variant(base, design)),
       to_qstring(design.topology->name) + QStringLiteral("-%1.yaml").arg(index + 1));
 }
 

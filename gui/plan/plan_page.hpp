@@ -17,6 +17,7 @@
 #include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 #include "studies/purchase/purchase.hpp"
+#include "studies/search/search.hpp"
 
 namespace nines::gui {
 
@@ -55,7 +56,7 @@ class PlanPage final : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
-  using StudyLoader = std::function<LoadedStudy()>;
+  using StudyLoader = std::function<LoadedStudy(DesignSearchOptions)>;
   QLayout* make_toolbar();
   /// Returns a function that loads the study from the file or the form; any thread may call it.
   StudyLoader make_study_loader() const;

@@ -6,6 +6,7 @@
 
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::gui {
@@ -43,7 +44,8 @@ QStringList describe_sensitivity_step(const PurchaseReportFormatter& formatter, 
   for (const std::string& sentence : report::purchase::describe_sensitivity(formatter))
     sentences << strip_html(sentence);
   if (sentences.size() > kMaxSentences)
-    sentences = sentences.mid(0, kMaxSentences - 1) << Planning::tr("The report lists all inputs.");
+    sentences = sentences.mid(0, kMaxSentences - 1)
+                << sentences.back() << Planning::tr("The report lists all inputs.");
   if (state == SearchState::stopped) {
     sentences << Planning::tr("The search was stopped before all inputs were tested.");
   } else if (sentences.isEmpty()) {
@@ -96,15 +98,30 @@ void lay_out_recommendation(PaintedPage& page, const PurchaseAnalysis& purchase,
   for (const std::string& sentence : answer.sentences) sentences << strip_html(sentence);
   const bool has_two_columns = page.width() >= kMinWidthForTwoColumns;
   const double width = has_two_columns ? (page.width() - kGap) / 2 : page.width();
-  const double bottom = page.add_text(sentences.join(' '), {}, {0, y}, width).bottom();
+  const auto add_notes = [&](const report::SummaryLines& lines, QPointF at) {
+    for (const report::SummaryLine& line : lines) {
+      const auto color =
+          line.tone == report::SummaryTone::warning ? &Theme::warning : &Theme::muted_text;
+      at.setY(page.add_text(to_qstring(line.label + ": " + line.text), {FontSize::caption, color},
+                            at, width)
+                  .bottom());
+    }
+    return at.y();
+  };
+  const double bottom =
+      add_notes(report::chosen_design_notes(formatter.i18n, purchase),
+                page.add_text(sentences.join(' '), {}, {0, y}, width).bottomLeft());
   const double x = page.width() - width;
   y = page.add_text(Planning::tr("If the assumptions are wrong"),
                     {FontSize::body, &Theme::text, FontWeight::bold},
                     {x, has_two_columns ? y : bottom + kSpacing}, width)
           .bottom();
-  page.add_text(describe_sensitivity_step(formatter, state).join(' '),
-                {FontSize::body, state == SearchState::running ? &Theme::muted_text : &Theme::text},
-                {x, y}, width);
+  y = page.add_text(
+              describe_sensitivity_step(formatter, state).join(' '),
+              {FontSize::body, state == SearchState::running ? &Theme::muted_text : &Theme::text},
+              {x, y}, width)
+          .bottom();
+  add_notes(report::search_notes(formatter.i18n, purchase), {x, y});
 }
 
 void lay_out_design_details(PaintedPage& page, const PurchaseAnalysis& purchase,

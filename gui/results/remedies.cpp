@@ -91,25 +91,31 @@ std::optional<ValueQuestion> question_for(const report::Remedy& remedy) {
 
 Remedies::Remedies(Document& document, QWidget& dialog_parent)
     : document_(document), dialog_parent_(dialog_parent) {
-  connect(&document_, &Document::changed, this, [this] { can_double_by_name_.clear(); });
+  connect(&document_, &Document::changed, this, [this] { fix_by_name_.clear(); });
   connect(&document_, &Document::opened, this, [this] { doubles_guests_ = true; });
 }
 
-bool Remedies::can_double(const std::string& name) {
+std::optional<RedundancyFix> Remedies::fix_for(const report::Remedy& remedy) {
+  const std::string& name = remedy.subject;
   const auto is_named_guest = [&](const TopologyComponent& component) {
     return component.name == name && !component.candidate_hosts.empty();
   };
   if (!doubles_guests_ &&
       std::ranges::any_of(document_.displayed_topology().components, is_named_guest))
-    return false;
-  const auto [entry, is_new] = can_double_by_name_.try_emplace(name, false);
-  if (is_new) entry->second = document_.can_make_redundant(to_qstring(name));
+    return std::nullopt;
+  const auto [entry, is_new] = fix_by_name_.try_emplace(name);
+  if (is_new) entry->second = find_redundancy_fix(document_, remedy);
   return entry->second;
 }
 
 std::optional<PaintedPage::Button> Remedies::button_for(const report::Remedy& remedy) {
-  if (!is_enabled_ || (adds_redundancy(remedy) && !can_double(remedy.subject))) return std::nullopt;
+  if (!is_enabled_ || (adds_redundancy(remedy) && !fix_for(remedy))) return std::nullopt;
   PaintedPage::Button button = describe_remedy_button(remedy);
+  if (const std::optional<RedundancyFix> fix =
+          adds_redundancy(remedy) ? fix_for(remedy) : std::nullopt) {
+    button.text = fix->button_text(button.text);
+    if (!fix->is_plain_copy) button.tooltip = translate_message(fix->steps).toHtmlEscaped();
+  }
   button.on_click = [this, remedy] { apply(remedy); };
   return button;
 }
@@ -124,7 +130,7 @@ std::vector<PaintedPage::Button> Remedies::buttons_for(const std::vector<report:
     std::optional<PaintedPage::Button> button = button_for(remedy);
     if (!button) continue;
     if (is_unambiguous && remedy.kind == RemedyKind::double_element)
-      button->text = double_button_text("");
+      button->text = fix_for(remedy)->button_text(double_button_text(""));
     buttons.push_back(std::move(*button));
   }
   return buttons;
@@ -144,10 +150,11 @@ void Remedies::apply(const report::Remedy& remedy) {
       Q_EMIT design_edited(remedy);
   } else if (!adds_redundancy(remedy)) {
     Q_EMIT requested(remedy);
-  } else if (document_.make_redundant(to_qstring(remedy.subject)).isEmpty()) {
+  } else if (const std::optional<RedundancyFix> fix = fix_for(remedy); !fix) {
     Q_EMIT status_message(
         Results::tr("Cannot double %1.").arg(doubled_element_name(remedy.subject)));
   } else {
+    fix->apply(document_);
     Q_EMIT design_edited(remedy);
   }
 }
@@ -159,7 +166,9 @@ QString double_button_text(const std::string& name) {
 
 QString redundancy_added_message(const report::Remedy& remedy) {
   return (remedy.kind == RemedyKind::add_member ? Results::tr("Added another %1.")
-                                                : Results::tr("Doubled %1."))
+          : remedy.subject.starts_with("domain:")
+              ? Results::tr("%1 is no longer a single point of failure.")
+              : Results::tr("Doubled %1."))
       .arg(doubled_element_name(remedy.subject));
 }
 

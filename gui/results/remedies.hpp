@@ -9,6 +9,7 @@
 #include <QObject>
 
 #include "gui/document/document.hpp"
+#include "gui/results/redundancy_fix.hpp"
 #include "gui/style/painted_page.hpp"
 #include "studies/report/summary/remedy.hpp"
 
@@ -43,13 +44,13 @@ class Remedies final : public QObject {
 
  private:
   void apply(const report::Remedy& remedy);
-  bool can_double(const std::string& name);
+  std::optional<RedundancyFix> fix_for(const report::Remedy& remedy);
 
   Document& document_;
   QWidget& dialog_parent_;
   bool is_enabled_ = true;
   bool doubles_guests_ = true;
-  std::map<std::string, bool> can_double_by_name_;  ///< cached, as finding out tries the edit
+  std::map<std::string, std::optional<RedundancyFix>> fix_by_name_;  ///< finding one tries edits
 };
 
 /// Returns "Double lb", or "Double it" if `name` is empty.
@@ -58,7 +59,7 @@ inline bool adds_redundancy(const report::Remedy& remedy) {
   return remedy.kind == report::Remedy::Kind::double_element ||
          remedy.kind == report::Remedy::Kind::add_member;
 }
-/// Returns "Doubled lb." or "Added another web-1."
+/// Returns "Doubled lb.", "dc-1 is no longer a single point of failure." or "Added another web-1."
 QString redundancy_added_message(const report::Remedy& remedy);
 
 /// Adds `buttons` in a row from `start`, wrapping at the edge of the page. Returns the bottom y.

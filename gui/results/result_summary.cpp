@@ -10,9 +10,20 @@
 #include "engine/base/lists.hpp"
 #include "gui/results/stat_panels.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/changes/differences.hpp"
 
 namespace nines::gui {
 namespace {
+
+/// Says why a failure domain is a single point of failure. For a lone component, that is obvious.
+std::string spof_reason_text(const Topology& topology, const report::SummaryLine& line) {
+  if (line.remedies.empty() || !line.remedies.front().subject.starts_with("domain:")) return {};
+  const std::string& domain = line.remedies.front().subject;
+  const std::map<std::string, Message> reasons = structural_spofs(topology);
+  if (!reasons.contains(domain)) return {};
+  return to_utf8(Results::tr(". If %1 fails, %2")
+                     .arg(display_name(domain), translate_message(reasons.at(domain))));
+}
 
 constexpr double kGutter = 32.0;
 constexpr std::size_t kMaxBreakdownRows = 5;
@@ -140,7 +151,8 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
                              &remedies) +
              kSpacing;
   std::optional<report::Remedy> cause_remedy = headline.main_cause_remedy;
-  for (const report::SummaryLine& line : caveats_of(snapshot)) {
+  for (report::SummaryLine line : caveats_of(snapshot)) {
+    line.text += spof_reason_text(topology, line);
     y = add_caveat(page, y, topology, line, remedies.buttons_for(line.remedies));
     if (cause_remedy && contains(line.remedies, *cause_remedy)) cause_remedy.reset();
   }

@@ -251,15 +251,20 @@ QString StructurePanel::current_element() const {
 
 void StructurePanel::update_double_button() {
   const QString name = current_element();
-  double_button_->setVisible(!name.isEmpty() && document_.can_make_redundant(name));
-  double_button_->setText(double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name)));
+  const auto fix =
+      find_redundancy_fix(document_, {report::Remedy::Kind::double_element, to_utf8(name)});
+  double_button_->setVisible(fix.has_value());
+  if (fix)
+    double_button_->setText(
+        fix->button_text(double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name))));
 }
 
 void StructurePanel::double_current_element() {
-  const QString name = current_element();
-  if (name.isEmpty() || document_.make_redundant(name).isEmpty()) return;
-  Q_EMIT status_message(
-      redundancy_added_message({report::Remedy::Kind::double_element, to_utf8(name)}));
+  const report::Remedy remedy{report::Remedy::Kind::double_element, to_utf8(current_element())};
+  const std::optional<RedundancyFix> fix = find_redundancy_fix(document_, remedy);
+  if (!fix) return;
+  fix->apply(document_);
+  Q_EMIT status_message(redundancy_added_message(remedy));
   start_analysis();
 }
 

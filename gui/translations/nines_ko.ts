@@ -820,10 +820,6 @@
         <translation>한 대당 가격이며 설계와 함께 저장됩니다. 빈칸은 비용 0으로 계산합니다.</translation>
     </message>
     <message>
-        <source>Other values of</source>
-        <translation>다른 값으로 비교</translation>
-    </message>
-    <message>
         <source>Optional. The cheapest design is chosen with these costs included.</source>
         <translation>선택 사항입니다. 이 비용까지 합쳐서 가장 저렴한 안을 고릅니다.</translation>
     </message>
@@ -854,10 +850,6 @@
     <message>
         <source>Not simulated</source>
         <translation>미실행</translation>
-    </message>
-    <message>
-        <source>No part is optional</source>
-        <translation>뺄 수 있는 구성 요소 없음</translation>
     </message>
     <message>
         <source>No input was tested.</source>
@@ -934,10 +926,6 @@
     <message>
         <source>Extra cost of a value other than the design's</source>
         <translation>설계와 다른 값을 고를 때의 추가 비용</translation>
-    </message>
-    <message>
-        <source>Every combination of the ticked options is simulated.</source>
-        <translation>체크한 선택지의 모든 조합을 시뮬레이션합니다.</translation>
     </message>
     <message>
         <source>Enter the writes per second first.</source>
@@ -1094,6 +1082,18 @@
     <message>
         <source>%1 spent over %2</source>
         <translation>%2 동안의 지출(%1)</translation>
+    </message>
+    <message>
+        <source>The search varies the ticked options, and the placement of members.</source>
+        <translation>체크한 선택지와 구성원의 배치를 바꿔 가며 탐색합니다.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>제한 없음</translation>
+    </message>
+    <message>
+        <source>Search parts, times and rates</source>
+        <translation>부품, 시간, 비율 검색</translation>
     </message>
 </context>
 <context>
@@ -1337,6 +1337,14 @@
     <message>
         <source>Details</source>
         <translation>설명</translation>
+    </message>
+    <message>
+        <source>%1 is no longer a single point of failure.</source>
+        <translation>%1의 단일 장애점을 없앴습니다.</translation>
+    </message>
+    <message>
+        <source>. If %1 fails, %2</source>
+        <translation>. %1 장애 시 %2</translation>
     </message>
 </context>
 <context>
@@ -3496,6 +3504,10 @@
     <message>
         <source>%1 is a configuration, not a study.</source>
         <translation>%1: 스터디가 아니라 설정 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Searching. Designs so far: %1</source>
+        <translation>탐색 중입니다. 지금까지 살펴본 설계: %1</translation>
     </message>
 </context>
 <context>

@@ -11,6 +11,8 @@
 #include "studies/cli/options.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/review/import_summary.hpp"
+#include "topologies/editing/changes/generator.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 #include "topologies/importing/input_format.hpp"
 #include "topologies/language/reader.hpp"
 
@@ -153,6 +155,21 @@ LoadedInput load_input_printing_errors(const InputOptions& options, ComputeHash 
   if (loaded.topology) check_import_options(options.import, nullptr);
   return {apply_what_if_printing_errors(std::move(loaded), options.what_if), std::nullopt,
           options.what_if};
+}
+
+LoadedInput load_input_to_change(const InputOptions& options) {
+  TopologyOrImport read = read_input(options);
+  if (auto* const imported = std::get_if<ImportResult>(&read))
+    return finish_import(std::move(*imported), options);
+  const LoadResult& file = std::get<LoadResult>(read);
+  if (file.topology) check_import_options(options.import, nullptr);
+  const LoadResult today = without_empty_domains(file);
+  const LoadResult changed =
+      apply_what_if_printing_errors(today.topology ? today : file, options.what_if);
+  if (!changed.topology) return {{file.source}};
+  if (options.what_if.empty()) return {file};
+  return {
+      load_topology(file.source.path(), expanded_text_of_variant(file, changed), file.data_files)};
 }
 
 std::string what_if_arguments_text(const WhatIf& what_if) {

@@ -36,6 +36,9 @@ void add_import_options(Command& command, ImportOptions& options);
 LoadedInput load_input_printing_errors(const InputOptions& options,
                                        ComputeHash compute_hash = ComputeHash::yes);
 
+/// Like `load_input_printing_errors`, but the text of a topology includes `--set`, so that it can
+/// be edited. Empty failure domains are not reported; see `without_empty_domains`.
+LoadedInput load_input_to_change(const InputOptions& options);
 /// Like `load_input_printing_errors`, but refuses a topology.
 LoadedInput import_input_printing_errors(const InputOptions& options);
 

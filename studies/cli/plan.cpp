@@ -1,9 +1,12 @@
-// `nines plan`: finds the cheapest design of a study that meets its objectives.
+// `nines plan`: finds the cheapest design that meets the objectives of a topology or study.
 #include <array>
+#include <cstdio>
 #include <filesystem>
 
 #include <fmt/format.h>
 
+#include "engine/base/text.hpp"
+#include "studies/cli/input.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/load_study.hpp"
 #include "studies/cli/options.hpp"
@@ -14,8 +17,11 @@
 #include "studies/report/format/output.hpp"
 #include "studies/report/purchase/plan_output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
+#include "studies/search/search.hpp"
 #include "studies/study/resume.hpp"
 #include "studies/study/runner.hpp"
+#include "topologies/editing/changes/generator.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::cli {
 namespace {
@@ -26,6 +32,7 @@ struct PlanCommandOptions {
   std::string report_path;
   std::string language = "en";
   std::string store_path;
+  std::string design_path;
   std::string command_line;
   unsigned threads = 0;
   bool analyse_sensitivity = false;
@@ -76,9 +83,90 @@ void report_interruption(const PlanCommandOptions& options, const PlanResult& re
                        options.store_path);
 }
 
+bool names_topology(const std::string& name) {
+  std::error_code error;
+  if (!std::filesystem::exists(name, error))
+    return study_library_path(name).empty() && !library_topology_path(name).empty();
+  if (!std::filesystem::is_regular_file(name, error)) return false;  // a pipe can be read only once
+  Diagnostics ignored;
+  const YamlValue root =
+      parse_yaml(SourceText(name, read_text_file(name, kMaxDocumentBytes).text), ignored);
+  return root.find("nines-study") == nullptr && root.find("components") != nullptr;
+}
+
+std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& options) {
+  if (!options.store_path.empty() || is_mpi_job())
+    throw report::UsageError(
+        "--store and MPI need a study file; a topology is searched on one machine");
+  const LoadedInput input = load_input_to_change({{options.study_path_or_name}});
+  if (!without_empty_domains(input.loaded).topology) return std::nullopt;
+  for (const std::string& path : {options.report_path, options.design_path}) {
+    if (!path.empty()) report::check_output_path(path, input_paths(input));
+  }
+  StatusLine status(options.output);
+  return search_designs(input.loaded,
+                        {.seed = options.seed.empty() ? 1 : parse_seed_option(options.seed),
+                         .samples_rare_events = !options.monte_carlo_only,
+                         .threads = options.threads,
+                         .interrupted = &interrupt_flag(),
+                         .progress = [&](std::size_t designs) {
+                           disable_forced_exit();
+                           status.show("searching: " + report::format_count(designs, "design"), {});
+                         }});
+}
+
+/// By default, the result of a search goes to the current folder, and overwrites nothing.
+void write_chosen_design(const PlanCommandOptions& options, const LoadedStudy& loaded,
+                         std::size_t chosen) {
+  const Study& study = *loaded.study;
+  if (options.design_path.empty() && (!study.search || chosen == 0)) return;
+  const LoadResult design = load_design_topology(study, *loaded.base_topology, chosen);
+  const std::string text = study.search && design.data_files.contents.empty()
+                               ? design.source.text()
+                               : expanded_text_of_variant(*loaded.base_topology, design);
+  std::string path = options.design_path;
+  for (int number = 1; path.empty(); ++number) {
+    path =
+        fmt::format("{}-chosen{}.yaml", study.name, number > 1 ? fmt::format("-{}", number) : "");
+    if (std::filesystem::exists(path) && read_text_file(path, kMaxDocumentBytes).text != text)
+      path.clear();
+  }
+  report::write_output(path, text);
+  if (!options.output.quiet) report::print_stderr("The chosen design is in {}\n", path);
+}
+
+void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
+                const PlanResult& result, const PurchaseAnalysis& purchase, double elapsed_s) {
+  fmt::print("{}", options.output.json ? report::plan_json(loaded, result, purchase)
+                   : options.output.csv
+                       ? report::plan_csv(loaded, result)
+                       : report::plan_text(loaded, result, purchase,
+                                           report::AnsiStyle(options.output), elapsed_s));
+  if (result.is_conclusive && !purchase.is_conclusive) {
+    report::print_stderr(
+        "Additional runs contradict this choice, so it is inconclusive. Run the plan again with a "
+        "higher 'confidence'.\n");
+  }
+  if (!options.report_path.empty()) {
+    const report::Language language =
+        options.language == "ko" ? report::Language::korean : report::Language::english;
+    report::write_output(options.report_path,
+                         report::purchase_html(purchase, language, options.command_line));
+    if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
+  }
+  std::fflush(stdout);
+  if (result.chosen_index) write_chosen_design(options, loaded, *result.chosen_index);
+}
+
 int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_blocks) {
-  std::optional<LoadedStudy> loaded = load_study_printing_errors(options.study_path_or_name);
+  std::optional<LoadedStudy> loaded = names_topology(options.study_path_or_name)
+                                          ? search_printing_errors(options)
+                                          : load_study_printing_errors(options.study_path_or_name);
   if (!loaded || !loaded->study) return kBadInput;
+  if (!options.design_path.empty())
+    report::check_output_path(options.design_path,
+                              {loaded->texts.study_path, loaded->texts.topology_path,
+                               loaded->texts.catalogue_path, options.store_path});
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
   loaded->texts.rare_event_sampling_disabled = options.monte_carlo_only;
@@ -119,23 +207,7 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   if (options.analyse_sensitivity || !options.report_path.empty())
     add_follow_up_analyses(options, *loaded, purchase);
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());
-  fmt::print("{}", options.output.json ? report::plan_json(*loaded, result, purchase)
-                   : options.output.csv
-                       ? report::plan_csv(*loaded, result)
-                       : report::plan_text(*loaded, result, purchase,
-                                           report::AnsiStyle(options.output), elapsed_s));
-  if (result.is_conclusive && !purchase.is_conclusive) {
-    report::print_stderr(
-        "Additional runs contradict this choice, so it is inconclusive. Run the plan again with a "
-        "higher 'confidence'.\n");
-  }
-  if (!options.report_path.empty()) {
-    const report::Language language =
-        options.language == "ko" ? report::Language::korean : report::Language::english;
-    report::write_output(options.report_path,
-                         report::purchase_html(purchase, language, options.command_line));
-    if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
-  }
+  print_plan(options, *loaded, result, purchase, elapsed_s);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   return result.chosen_index ? kSuccess : kCheckFailed;
 }
@@ -144,20 +216,20 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
 
 void add_plan_command(Command& program) {
   auto options = std::make_shared<PlanCommandOptions>();
-  Command command = program.add_subcommand(
-      "plan", "Find the cheapest design in a study that meets the objectives");
+  Command command =
+      program.add_subcommand("plan", "Find the cheapest design that meets the objectives");
   command.set_footer(
-      "Screens all designs with a few runs, then applies sequential selection (Andradóttir and "
-      "Kim\n"
-      "2010; Kim and Nelson 2001). Exits with 1 if no design meets the objectives.\n"
+      "Searches the changes of a topology, or takes the designs of a study, and chooses by\n"
+      "sequential selection. Exits with 1 if no design meets the objectives.\n"
       "Example:\n"
+      "  nines plan shop.yaml                       search, and write shop-chosen.yaml\n"
       "  nines plan cheapest-web-shop\n"
       "  nines plan mine.yaml --report mine.html    write a purchase report for sign-off\n"
       "  nines plan mine.yaml --store mine.db       save progress; run it again to resume\n"
       "  mpirun -n 4 nines plan mine.yaml\n");
   command
       .add_option("study", options->study_path_or_name,
-                  "Study file, or the name of a bundled study")
+                  "A topology with prices, a study file, or the name of a bundled one")
       .required();
   command.add_option("--seed", options->seed, "Random seed; overrides the seed in the study");
   command.add_option("--report", options->report_path,
@@ -168,6 +240,9 @@ void add_plan_command(Command& program) {
   command.add_flag(
       "--sensitivity", options->analyse_sensitivity,
       "Check whether the choice changes when each failure rate, repair time or load is varied");
+  command.add_option(
+      "-o,--output", options->design_path,
+      "Write the chosen design to this file. Default for a topology: NAME-chosen.yaml");
   command.add_option("--store", options->store_path,
                      "Save runs to this file, and resume from it if it exists");
   add_threads_option(command, options->threads);

@@ -12,6 +12,8 @@
 #include "studies/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/review/review_output.hpp"
+#include "studies/review/topology_changes.hpp"
+#include "topologies/editing/changes/generator.hpp"
 
 namespace nines::cli {
 namespace {
@@ -34,18 +36,10 @@ int execute_review(const ReviewCommandOptions& options) {
       .confidence = parse_fraction_option("--confidence", options.confidence),
       .effort = static_cast<double>(options.effort),
       .interrupted = &interrupt_flag()};
-  const LoadedInput input = load_input_printing_errors(options.input);
-  if (!input.loaded.topology) return kBadInput;
-  if (!input.imported) {
-    report::print_stderr(
-        "nines: {} is a topology; review needs the configuration of a product, such as Kubernetes "
-        "manifests\nhint: `nines spof` finds the weak points of a topology, `nines compare` with "
-        "--set measures a change, and `nines plan` finds the cheapest design\n",
-        options.input.files.front());
-    return kBadInput;
-  }
-  const ImportResult& imported = *input.imported;
-  review_options.what_if = input.what_if;
+  const LoadedInput input = load_input_to_change(options.input);
+  if (!without_empty_domains(input.loaded).topology) return kBadInput;
+  const ImportResult imported = input.imported ? *input.imported : changes_to_review(input.loaded);
+  if (input.imported) review_options.what_if = input.what_if;
   StatusLine status(options.output);
   const std::string activity = report::format_count(imported.candidate_changes.size(), "change");
   const Review review = review_configuration(imported, review_options, [&](double fraction_done) {
@@ -73,17 +67,17 @@ int execute_review(const ReviewCommandOptions& options) {
 void add_review_command(Command& program) {
   auto options = std::make_shared<ReviewCommandOptions>();
   Command command = program.add_subcommand(
-      "review", "Rank changes of a configuration by the failed requests that each saves");
+      "review",
+      "Rank changes of a topology or configuration by the failed requests that each saves");
   command.set_footer(
-      "Reads Kubernetes manifests, a Terraform plan, keepalived.conf or haproxy.cfg. Simulates "
-      "the\n"
-      "system with and without each change that may help, and advises at most five changes.\n"
+      "Reads a topology, Kubernetes manifests, a Terraform plan, keepalived.conf or haproxy.cfg.\n"
+      "Simulates it with and without each change that may help, and advises at most five.\n"
       "Examples:\n"
       "  helm template shop | nines review -\n"
       "  nines review manifests/ --nodes 6 --zones 3 --markdown\n");
   command
       .add_option("file", options->input.files,
-                  "Configuration files and folders; - is standard input")
+                  "A topology, or configuration files and folders; - is standard input")
       .required();
   add_what_if_options(command, options->input.what_if);
   add_import_options(command, options->input.import);

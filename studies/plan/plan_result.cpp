@@ -207,6 +207,12 @@ PlanResult PlanScheduler::result() const {
     if (!result.chosen_index || assessment.verdict != DesignVerdict::costs_more) continue;
     assessment.yearly_cost_above_chosen_design = yearly_cost_difference(
         *design_states_[assessment.design_index], *design_states_[*result.chosen_index]);
+    // Pairing would add the noise of outages that a far more available finalist does not have.
+    if (designs_.study().search &&
+        assessment.unavailability < 0.5 * result.designs[*result.chosen_index].unavailability) {
+      assessment.yearly_cost_above_chosen_design =
+          assessment.cost_per_year - result.designs[*result.chosen_index].cost_per_year;
+    }
     assessment.cost_per_year = design_states_[*result.chosen_index]->estimate_cost_per_year() +
                                *assessment.yearly_cost_above_chosen_design;
   }

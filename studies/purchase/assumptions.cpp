@@ -30,7 +30,8 @@ InputAssumption::Kind classify_input(const NumericModelInput& input) {
 
 }  // namespace
 
-void add_input_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions) {
+void add_input_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions,
+                           InputScope scope) {
   std::map<std::string, std::size_t> index_by_path;
   for (std::size_t a = 0; a < assumptions.size(); ++a)
     index_by_path[path_with_range_wildcard(assumptions[a].input.key_path)] = a;
@@ -38,7 +39,8 @@ void add_input_assumptions(const Topology& topology, std::vector<InputAssumption
   std::set<std::uint32_t> used_offsets;
   for (const NumericModelInput& input : topology.resolved_document->inputs_in_use())
     used_offsets.insert(input.span.begin);
-  for (const NumericModelInput& input : topology.resolved_document->inputs) {
+  for (NumericModelInput input : topology.resolved_document->inputs) {
+    if (scope == InputScope::series) input.key_path = path_of_series(input.key_path);
     if (!used_offsets.contains(input.span.begin) || input.text_as_written == "none") continue;
     if (input.key_path == "costs.lifetime") continue;
     const auto [it, is_new] =

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
+#include "studies/estimate/single_failures.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/study/definition/bounds.hpp"
@@ -143,12 +145,33 @@ std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t de
     if (!level_index) continue;
     const Factor& factor = study.factors[f];
     const FactorLevel& level = factor.levels[*level_index];
-    const bool is_count = resizes_component_range(level) || has_component_counts_as_choices(factor);
+    const bool is_count = factor.counts_members || resizes_component_range(level) ||
+                          has_component_counts_as_choices(factor);
     settings.push_back({factor.name, level.label,
                         is_count ? FactorSetting::Kind::count : FactorSetting::Kind::other,
                         factor.title, level.title});
   }
   return settings;
+}
+
+std::vector<std::string> simulated_spof_names(const LazilyCompiledTopology& topology) {
+  std::vector<std::string> names;
+  for (const SingleFailureEffects& service : simulate_single_failures(topology, nullptr)) {
+    for (const SimulatedSpof& spof : service.spofs)
+      add_unique(names, topology.components[spof.component].declared_name());
+  }
+  return names;
+}
+
+const ServiceEstimates* other_service_over_budget(const PurchaseAnalysis& purchase,
+                                                  const CandidateDesign& design) {
+  if (design.downtime_per_year_s.value > purchase.yearly_downtime_budget_s.value_or(kNever))
+    return nullptr;
+  for (const ServiceEstimates& s : design.assessment.estimates.services) {
+    const double budget_s = downtime_budget_of(purchase.plan_settings, s.name).value_or(kNever);
+    if (!s.parent_service_index && s.downtime_per_year_s.value > budget_s) return &s;
+  }
+  return nullptr;
 }
 
 std::size_t reported_service_index(const PurchaseAnalysis& purchase, const Estimates& estimates) {
@@ -204,6 +227,9 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
   }
   purchase.chosen_or_closest_design_index =
       result.chosen_index ? result.chosen_index : design_closest_to_feasible(purchase.designs);
+  purchase.search = study.search;
+  if (result.chosen_index)
+    purchase.spofs = simulated_spof_names(*designs.get(*result.chosen_index)->topology);
   compute_all_costs(purchase);
   return purchase;
 }

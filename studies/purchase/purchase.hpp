@@ -117,6 +117,9 @@ struct SensitivityTrial {
   bool is_conclusive = false;
   /// The best design's downtime in this trial; nullopt if that design had no runs.
   std::optional<Estimate> downtime_per_year_s = {};
+  /// If the choice differs: about the value at which it changes. Empty if that was not searched.
+  std::string threshold_text = {};
+  std::optional<std::size_t> chosen_at_threshold = {};
 };
 
 struct InputAssumption {
@@ -127,7 +130,12 @@ struct InputAssumption {
   bool varies_by_design = false;  ///< designs have different values for this input
   bool was_sensitivity_tested = false;
   std::vector<SensitivityTrial> sensitivity_trials = {};  ///< by increasing multiplier
+  /// The largest change of the logarithm of a leading design's downtime; nullopt if unknown.
+  std::optional<double> influence = {};
+  bool is_negligible = false;  ///< its influence shows that it cannot change the choice
 
+  /// True if the input was not tested, although it might change the choice.
+  bool is_open() const { return is_uncertain() && !was_sensitivity_tested && !is_negligible; }
   bool is_uncertain() const { return kind != Kind::other || has_uncertainty_range; }
 };
 
@@ -179,6 +187,8 @@ struct PurchaseAnalysis {
   std::optional<LongOutageRisk> long_outage_risk;  ///< computed for the best design only
   std::vector<InputAssumption> assumptions;
   std::optional<TypicalChoice> typical_choice;  ///< nullopt unless a design was chosen
+  std::optional<SearchSummary> search;          ///< set if a search found the designs
+  std::vector<std::string> spofs;               ///< of the chosen design
 
   std::uint64_t plan_run_count = 0;
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
@@ -189,6 +199,11 @@ struct PurchaseAnalysis {
   const SensitivityTrial* find_tipping_point(const InputAssumption& assumption) const;
 };
 
+/// Returns the names of the single points of failure of all services.
+std::vector<std::string> simulated_spof_names(const LazilyCompiledTopology& topology);
+/// Returns a service that exceeds its downtime budget while the reported service does not, or null.
+const ServiceEstimates* other_service_over_budget(const PurchaseAnalysis& purchase,
+                                                  const CandidateDesign& design);
 /// Returns the index of the service that the report is about, or else 0.
 std::size_t reported_service_index(const PurchaseAnalysis& purchase, const Estimates& estimates);
 /// Returns the yearly downtime of the reported service in the hours to which its budget applies.
@@ -232,8 +247,7 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase, const PurchaseAnalys
 void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisOptions& options);
 void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                            const PurchaseAnalysisOptions& options);
-/// Repeats the design selection with one input perturbed at a time: loads first, sourced ones
-/// last.
+/// Repeats the design selection with one input perturbed at a time: loads first, then by influence.
 void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                 const PurchaseAnalysisOptions& options);
 

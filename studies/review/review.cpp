@@ -76,6 +76,7 @@ class Reviewer {
       for (Candidate& candidate : candidates_) update_savings(candidate);
       sort_stably(candidates_, std::greater<>(),
                   [](const Candidate& c) { return main_saving_s(c.result); });
+      prefer_cheaper_equivalents();
       for (Candidate& candidate : candidates_) decide_after_prerequisites(candidate);
       refine(runs_, {{VariantRuns::kOriginal, advised_variant_}}, RefinementGoal::totals,
              budget_s_);
@@ -122,6 +123,35 @@ class Reviewer {
       refine(runs_, pairs, RefinementGoal::savings, budget_s_);
   }
 
+  /// Of changes that save about as much, the cheapest goes first, so that it is the one advised.
+  void prefer_cheaper_equivalents() {
+    for (auto first = candidates_.begin(); first != candidates_.end(); ++first) {
+      const auto end = std::find_if(first + 1, candidates_.end(), [&](const Candidate& c) {
+        return main_saving_s(c.result) <
+               (1.0 - kWorthwhileShareOfOriginal) * main_saving_s(first->result);
+      });
+      const auto cheapest = std::ranges::min_element(first, end, {}, [](const Candidate& c) {
+        return c.result.change.price_per_year.value_or(kNever);
+      });
+      std::rotate(first, cheapest, cheapest + 1);
+    }
+  }
+
+  /// Returns the changes of a topology that lose fewer writes, but are not advised for their
+  /// downtime.
+  std::vector<ReviewedDataChange> other_changes_that_save_writes() const {
+    std::vector<ReviewedDataChange> found;
+    const std::optional<Estimate> before = runs_.lost_writes(VariantRuns::kOriginal);
+    for (const auto& [result, alone, is_decided] : candidates_) {
+      if (before && result.lost_writes && result.verdict != ChangeVerdict::advised &&
+          result.verdict != ChangeVerdict::overlaps &&
+          result.lost_writes->high < 0.5 * before->value)
+        found.push_back(
+            {result.change, *before, *result.lost_writes, result.saved_s[result.main_entry]});
+    }
+    return found;
+  }
+
   std::optional<RateReversal> check_first_advice() const {
     std::vector<const Candidate*> advised;
     for (const Candidate& candidate : candidates_) {
@@ -159,6 +189,14 @@ class Reviewer {
                           runs_.lost_writes(ids[1]).value_or(Estimate{}),
                           std::ranges::min(savings_of({ids[0], ids[1]}), {}, &Estimate::value)});
     }
+    if (!imported_.topology_folder) return measured;
+    append(measured, other_changes_that_save_writes());
+    std::erase_if(measured, [](const ReviewedDataChange& c) {
+      return !(c.lost_writes_after.value <
+               (1.0 - kWorthwhileShareOfOriginal) * c.lost_writes_before.value);
+    });
+    sort_stably(measured, {},
+                [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
     return measured;
   }
 
@@ -184,6 +222,7 @@ class Reviewer {
     ReviewedChange& result = candidate.result;
     result.saved_s = savings_of(candidate.alone);
     result.error = runs_.error(candidate.alone.after);
+    if (imported_.topology_folder) result.lost_writes = runs_.lost_writes(candidate.alone.after);
     if (candidate.is_decided || result.saved_s.empty()) return;
     result.main_entry = static_cast<std::size_t>(
         std::ranges::max_element(result.saved_s, {}, &Estimate::value) - result.saved_s.begin());

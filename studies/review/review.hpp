@@ -58,7 +58,8 @@ struct ReviewedChange {
   std::vector<CandidateChange> prerequisites = {};
   /// True if the prerequisites are not advised by themselves. `saved_s` then includes them.
   bool includes_prerequisites = false;
-  std::string error = {};  ///< why the changed topology is invalid; usually empty
+  std::string error = {};                    ///< why the changed topology is invalid; usually empty
+  std::optional<Estimate> lost_writes = {};  ///< a year, with this change; only for a topology
 };
 
 inline constexpr std::size_t kMaxAdvisedChanges = 5;

@@ -10,6 +10,7 @@
 
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
+#include "studies/run/parallel_tasks.hpp"
 #include "studies/study/design_cache.hpp"
 #include "topologies/importing/import.hpp"
 
@@ -18,36 +19,6 @@ namespace {
 
 constexpr double kCpuPerReviewTask_s = 0.02;
 constexpr std::uint64_t kRunsPerUntimedTask = 4;  // until the cost of a run is known
-
-using ReviewTask = std::function<SimulatedBlock(std::size_t task, const std::atomic<bool>&)>;
-
-/// Lets `run_blocks` schedule arbitrary tasks: each of its "runs" is one task.
-class ReviewTaskWorker final : public BlockWorker {
- public:
-  explicit ReviewTaskWorker(ReviewTask task) : task_(std::move(task)) {}
-  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t /*count*/,
-                                const std::atomic<bool>& cancelled) override {
-    return task_(first_run, cancelled);
-  }
-
- private:
-  ReviewTask task_;
-};
-
-/// Runs tasks in parallel and merges their results in order. Each thread has its own copy of
-/// `task`, which returns a count of 1 if it has finished and 0 if it was cancelled.
-void run_review_tasks(std::size_t count, const ReviewOptions& options, const ReviewTask& task,
-                      const std::function<void(const BlockSummary&)>& merge) {
-  RunBlocksOptions plan;
-  plan.max_runs = count;
-  plan.runs_per_task = 1;
-  plan.threads = options.threads;
-  plan.interrupted = options.interrupted;
-  run_blocks(
-      plan, [&] { return std::make_unique<ReviewTaskWorker>(task); },
-      [&](const BlockSummary& summary, std::uint32_t) { merge(summary); },
-      [](std::uint64_t) { return false; });
-}
 
 }  // namespace
 
@@ -139,7 +110,8 @@ std::vector<VariantRuns::VariantId> VariantRuns::load(const std::vector<ChangeId
     match_entries(variants_[first_new + task]);
     return SimulatedBlock{nullptr, 1};
   };
-  run_review_tasks(variants_.size() - first_new, options_, load_one, [](const BlockSummary&) {});
+  run_parallel_tasks(variants_.size() - first_new, options_.threads, options_.interrupted,
+                     load_one);
   return ids;
 }
 
@@ -172,10 +144,12 @@ void VariantRuns::extend(const std::map<VariantId, std::uint64_t>& run_counts) {
     return SimulatedBlock{std::move(block.summary), 1};
   };
   std::size_t merged_tasks = 0;
-  run_review_tasks(tasks.size(), options_, simulate, [&](const BlockSummary& block) {
-    add_runs(static_cast<const RunsSummary&>(block), *tasks[merged_tasks++].variant);
-    on_runs_merged_();
-  });
+  run_parallel_tasks(tasks.size(), options_.threads, options_.interrupted, simulate,
+                     [&](const BlockSummary& block) {
+                       add_runs(static_cast<const RunsSummary&>(block),
+                                *tasks[merged_tasks++].variant);
+                       on_runs_merged_();
+                     });
   for (const auto& [id, end_run] : run_counts) {
     if (is_measured(id)) update_estimates(variants_[id]);
   }

@@ -189,12 +189,14 @@ void add_latin_hypercube_designs(Study& study, std::size_t design_count) {
 }
 
 LoadResult load_design_topology(const Study& study, const LoadResult& base, std::size_t design) {
-  return load_with_changes(study, base, changes_of_design(study, design));
+  const auto& found = study.designs[design].found_topology;
+  return load_with_changes(study, found ? *found : base, changes_of_design(study, design));
 }
 
 LoadResult load_design_keeping_removed_entries(const Study& study, const LoadResult& base,
                                                std::size_t design) {
-  return load_skipping_removal_changes(base, changes_of_design(study, design));
+  const auto& found = study.designs[design].found_topology;
+  return load_skipping_removal_changes(found ? *found : base, changes_of_design(study, design));
 }
 
 std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, const LoadResult& base,

@@ -40,7 +40,8 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
             "paths are listed, all get the same value."),
       names("count", {NameKind::component_range},
             "Component range to resize, as written in the topology, such as web-[1..4]. Every "
-            "reference to the range is resized.")
+            "reference to the range is resized. Or a group, whose members are then spread evenly "
+            "over the failure domains that it uses.")
           .single_name(),
       names("part", {NameKind::type},
             "Types to replace with each part listed in `of`, such as types.small-server."),

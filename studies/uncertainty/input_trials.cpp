@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "studies/rare_events/sampling/branches.hpp"
+#include "studies/run/parallel_tasks.hpp"
 #include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
@@ -30,24 +31,6 @@ bool are_plain_runs_enough(const CampaignOutcome& nominal, std::size_t service) 
 }
 
 }  // namespace
-
-/// Simulates one trial as if it were one run, so that `run_blocks` can schedule the trials.
-class InputTrials::Worker final : public BlockWorker {
- public:
-  Worker(InputTrials& trials, const std::vector<Id>& ids, std::size_t batch_count)
-      : trials_(trials), ids_(ids), batch_count_(batch_count) {}
-
-  SimulatedBlock simulate_block(std::uint32_t task, std::uint32_t,
-                                const std::atomic<bool>& cancelled) override {
-    return {nullptr,
-            trials_.simulate(trials_.trials_[ids_[task]], batch_count_, cancelled) ? 1U : 0U};
-  }
-
- private:
-  InputTrials& trials_;
-  const std::vector<Id>& ids_;
-  std::size_t batch_count_;
-};
 
 InputTrials::InputTrials(const LoadResult& loaded, const Campaign& campaign,
                          const CampaignOutcome& nominal, const SimulatedEventFilter& trim,
@@ -90,15 +73,11 @@ InputTrials::Id InputTrials::add(std::map<std::uint32_t, std::string> text_by_of
 bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
   if (trials.empty()) return true;
   trials.push_back(0);
-  const RunBlocksOptions options{.max_runs = trials.size(),
-                                 .threads = campaign_.threads,
-                                 .interrupted = campaign_.interrupted,
-                                 .time_limit_s = std::nullopt,
-                                 .runs_per_task = 1};
-  return run_blocks(
-             options, [&] { return std::make_unique<Worker>(*this, trials, batch_count); },
-             [](const BlockSummary&, std::uint32_t) {}, [](std::uint64_t) { return false; })
-             .stop_reason == StopReason::run_limit;
+  const auto simulate_one = [&](std::size_t task, const std::atomic<bool>& cancelled) {
+    return SimulatedBlock{nullptr,
+                          simulate(trials_[trials[task]], batch_count, cancelled) ? 1U : 0U};
+  };
+  return run_parallel_tasks(trials.size(), campaign_.threads, campaign_.interrupted, simulate_one);
 }
 
 bool InputTrials::simulate(Trial& trial, std::size_t batch_count,

@@ -52,7 +52,6 @@ class InputTrials {
     LazilyCompiledTopologyPtr topology = {};
     std::shared_ptr<const BranchPlan> plan = {};
   };
-  class Worker;
   bool simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
 
   const LoadResult& loaded_;

@@ -159,7 +159,8 @@ LoadResult load_imported_topology(const ImportResult& imported,
                                   const std::vector<std::string>& change_ids) {
   return load_topology(
       imported_topology_name(imported.sources.front().path()) + ".imported",
-      change_ids.empty() ? imported.topology_yaml : imported.topology_yaml_with(change_ids), {});
+      change_ids.empty() ? imported.topology_yaml : imported.topology_yaml_with(change_ids),
+      imported.topology_folder.value_or(""));
 }
 
 std::string imported_topology_name(const std::string& path) {

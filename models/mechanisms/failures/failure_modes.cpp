@@ -12,6 +12,16 @@
 namespace nines {
 namespace {
 
+Parameter owned_key() {
+  Parameter owned =
+      count("owned", 1e6, "", "",
+            "Number of these components that you already own. Their `buy` price is not charged. "
+            "With their own `lifetime`, they are replaced when their `age` reaches it. "
+            "For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.");
+  owned.min = 0;  // overrides the number of a type
+  return owned;
+}
+
 std::shared_ptr<const MapSchema> repair_schema() {
   return std::make_shared<MapSchema>(
       MapSchema{"repair",
@@ -47,11 +57,7 @@ std::shared_ptr<const MapSchema> component_cost_schema() {
                "repair", Dimension::money,
                "Cost of each repair: call-out, parts and labour. A failure mode can override it "
                "with `repair_cost`."),
-           count(
-               "owned", 1e6, "", "",
-               "Number of these components that you already own. Their `buy` price is not charged. "
-               "With their own `lifetime`, they are replaced when their `age` reaches it. "
-               "For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.")})});
+           owned_key()})});
 }
 
 Parameter mean_time_key(std::string key, std::string help) {

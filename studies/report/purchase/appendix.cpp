@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/purchase/break_even.hpp"
+#include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/version/version.hpp"
@@ -49,8 +50,11 @@ std::vector<std::string> assumption_cells(const PurchaseReportFormatter& p,
 std::string assumption_rows_html(const PurchaseReportFormatter& p, const InputAssumption& a) {
   const Localiser& i18n = p.i18n;
   if (a.sensitivity_trials.empty()) {
-    return html_tag("tr", cells_html(assumption_cells(p, a)) +
-                              cells_html({"–", "–", i18n("not tested")}, "soft"));
+    return html_tag(
+        "tr", cells_html(assumption_cells(p, a)) +
+                  cells_html({"–", "–",
+                              a.is_negligible ? i18n("too little influence") : i18n("not tested")},
+                             "soft"));
   }
   std::string input_cells = join(assumption_cells(p, a), "", [&](const std::string& cell) {
     return fmt::format(R"(<td rowspan="{}">{}</td>)", a.sensitivity_trials.size(), cell);
@@ -74,7 +78,8 @@ std::string assumptions_table_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<InputAssumption> assumptions = p.purchase.assumptions;
   sort_stably(assumptions, {}, [&](const InputAssumption& a) {
-    return std::pair(p.purchase.find_tipping_point(a) == nullptr, a.kind);
+    return std::tuple(p.purchase.find_tipping_point(a) == nullptr, a.kind,
+                      -a.influence.value_or(0.0));
   });
   const bool has_trials = std::ranges::any_of(
       assumptions, [](const InputAssumption& a) { return !a.sensitivity_trials.empty(); });
@@ -109,6 +114,8 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
   if (&d == p.best_design() && p.has_conclusive_choice())
     return p.is_single_design() ? i18n("meets") : i18n.in_context("verdict")("chosen");
   if (d.compliance == ObjectiveCompliance::misses) {
+    if (other_service_over_budget(p.purchase, d) != nullptr)
+      return html_tag("span", i18n("misses: {}", yearly_downtime_text(p, d)), "miss");
     const double excess_s =
         d.downtime_per_year_s.value - p.purchase.yearly_downtime_budget_s.value_or(HUGE_VAL);
     const std::string text =
@@ -138,6 +145,46 @@ std::vector<DataLossKind> data_loss_columns(const PurchaseReportFormatter& p) {
   return kinds;
 }
 
+/// With several factors, the table of costs refers to designs by their number in a table of levels.
+bool has_table_of_levels(const PurchaseReportFormatter& p) {
+  const std::size_t factors = p.purchase.designs.front().factor_settings.size();
+  return factors > 1 && std::ranges::all_of(p.purchase.designs, [&](const CandidateDesign& d) {
+           return d.factor_settings.size() == factors;
+         });
+}
+
+const char* design_row_class(const PurchaseReportFormatter& p, const CandidateDesign& d) {
+  return &d == p.best_design() && p.has_conclusive_choice() ? "pick" : "";
+}
+
+std::string levels_table_html(const PurchaseReportFormatter& p,
+                              std::span<const CandidateDesign* const> designs) {
+  if (!has_table_of_levels(p)) return {};
+  std::vector<std::string> headers{""};
+  for (const FactorSetting& setting : designs.front()->factor_settings)
+    headers.push_back(escape_html(factor_text(setting)));
+  headers.push_back(p.i18n("Reason"));
+  return table_html(
+      headers, join(designs, "", [&](const CandidateDesign* d) {
+        std::vector<std::string> cells{std::to_string(d->assessment.design_index + 1)};
+        for (const FactorSetting& setting : d->factor_settings)
+          cells.push_back(escape_html(level_text(p.i18n, setting)));
+        cells.push_back(verdict_html(p, *d));
+        return html_tag("tr", cells_html(cells), design_row_class(p, *d));
+      }));
+}
+
+std::string design_notes_html(const PurchaseReportFormatter& p) {
+  SummaryLines lines = chosen_design_notes(p.i18n, p.purchase);
+  append(lines, search_notes(p.i18n, p.purchase));
+  if (lines.empty()) return {};
+  return html_tag("h2", p.i18n("The design")) +
+         table_html({}, join(lines, "", [](const auto& line) {
+                      return html_tag("tr", cells_html({with_non_breaking_spaces(line.label),
+                                                        escape_html(line.text)}));
+                    }));
+}
+
 std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDesign& d) {
   const LifetimeCosts& c = d.costs;
   std::vector<std::string> cells(7, "–");
@@ -159,6 +206,12 @@ std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDes
     const std::optional<Estimate> losses = losses_per_year(d, kind);
     cells.insert(cells.end() - 1, losses ? format_significant(losses->value, 2) : "–");
   }
+  if (has_table_of_levels(p)) {
+    return html_tag(
+        "tr",
+        html_tag("td", std::to_string(d.assessment.design_index + 1)) + cells_html(cells, "n"),
+        design_row_class(p, d));
+  }
   return html_tag(
       "tr",
       html_tag("td",
@@ -166,7 +219,7 @@ std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDes
                                                              : p.design_name(d)),
                "name") +
           cells_html(cells, "n") + html_tag("td", verdict_html(p, d), "reason"),
-      &d == p.best_design() && p.has_conclusive_choice() ? "pick" : "");
+      design_row_class(p, d));
 }
 
 std::string objectives_html(const PurchaseReportFormatter& p, const CandidateDesign& best) {
@@ -296,11 +349,13 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
                                                        : i18n("Data losses a year"));
   }
   headers.push_back(i18n("Good years of 100"));
-  headers.push_back(i18n("Reason"));
+  const std::size_t numeric_end = headers.size();
+  if (!has_table_of_levels(p)) headers.push_back(i18n("Reason"));
   const std::string rows = join(first_n(designs, kMaxDesignRows), "",
                                 [&](const CandidateDesign* d) { return design_row_html(p, *d); });
-  std::string out = html_tag("h2", i18n("All designs compared")) +
-                    html_tag("div", table_html(headers, rows, 1, headers.size() - 1), "designs") +
+  std::string out = design_notes_html(p) + html_tag("h2", i18n("All designs compared")) +
+                    levels_table_html(p, first_n(designs, kMaxDesignRows)) +
+                    html_tag("div", table_html(headers, rows, 1, numeric_end), "designs") +
                     omitted_rows_html(p, designs.size(), kMaxDesignRows);
   if (p.best_design() == nullptr) return out;
   return out +

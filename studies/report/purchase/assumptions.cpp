@@ -21,6 +21,12 @@ std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssu
   const std::string assumed = p.input_value_text(assumption.input.text_as_written);
   const std::string heading =
       html_tag("b", p.as_sentence_start(p.assumption_name(assumption)) + ": " + assumed + ".");
+  if (!trial.threshold_text.empty() && trial.chosen_at_threshold && !p.is_single_design()) {
+    return heading + i18n(trial.input_multiplier < 1 ? " Below about {}, the choice is {}."
+                                                     : " Above about {}, the choice is {}.",
+                          p.input_value_text(trial.threshold_text),
+                          p.name_relative_to_best(*p.design_at(trial.chosen_at_threshold)));
+  }
   if (p.is_single_design()) {
     return heading + i18n(" At {}, the objective is {}.", value, p.sensitivity_outcome_text(trial));
   }
@@ -36,7 +42,7 @@ std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssu
   return heading + i18n(" At {}, the choice is {}.", value, p.sensitivity_outcome_text(trial));
 }
 
-/// Returns the inputs that change the choice, by how little they need to change.
+/// Returns the inputs that change the choice, loads first, then by influence.
 std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> sorted_tipping_points(
     const PurchaseReportFormatter& p) {
   std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
@@ -45,7 +51,8 @@ std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> sorted_t
       tipping_points.emplace_back(&a, trial);
   }
   sort_stably(tipping_points, {}, [](const auto& tipping_point) {
-    return std::fabs(std::log(tipping_point.second->input_multiplier));
+    return std::pair(std::fabs(std::log(tipping_point.second->input_multiplier)),
+                     -tipping_point.first->influence.value_or(0.0));
   });
   return tipping_points;
 }
@@ -90,14 +97,14 @@ std::string input_citation_counts_text(const PurchaseReportFormatter& p) {
 /// Describes inputs that do not change the choice; names those that do, less `already_listed`.
 std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_t already_listed) {
   const Localiser& i18n = p.i18n;
-  std::size_t uncertain = 0;
+  std::vector<std::string> open;
   std::size_t tried = 0;
   std::size_t decisive = 0;
   std::vector<std::string> undecided;
   bool has_range = false;
   bool has_load = false;
   for (const InputAssumption& a : p.purchase.assumptions) {
-    uncertain += a.is_uncertain() ? 1 : 0;
+    if (a.is_open()) open.push_back(p.assumption_name(a));
     tried += a.was_sensitivity_tested ? 1 : 0;
     decisive += p.purchase.find_tipping_point(a) != nullptr ? 1 : 0;
     if (!a.was_sensitivity_tested || p.purchase.find_tipping_point(a) != nullptr) continue;
@@ -115,24 +122,22 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
       names.push_back(p.assumption_name(*tipping_points[i].first));
     sentences.push_back(i18n("The result also changes with the {}.", i18n.join_names(names, 1)));
   }
-  if (tried > decisive) {
+  if (tried > decisive && open.empty() && undecided.empty()) {
     const std::string subject =
-        i18n("{}{}failure or repair input", decisive > 0 ? i18n("other ") : "",
-             tried < uncertain ? i18n("tested ") : "");
-    sentences.push_back(
-        i18n("With any {} halved or doubled{}{}, the {} {}.", subject,
-             has_range ? i18n(" or at its range limits") : "",
-             has_load ? i18n(", or 25\u00a0% more load") : "",
-             p.is_single_design() ? i18n("verdict") : i18n("choice"),
-             undecided.empty() ? i18n("is the same") : i18n("is the same or undecided")));
+        i18n(decisive > 0 ? "other failure or repair input" : "failure or repair input");
+    sentences.push_back(i18n("With any {} halved or doubled{}{}, the {} {}.", subject,
+                             has_range ? i18n(" or at its range limits") : "",
+                             has_load ? i18n(", or 25\u00a0% more load") : "",
+                             p.is_single_design() ? i18n("verdict") : i18n("choice"),
+                             i18n("is the same")));
   }
   if (!undecided.empty()) {
     sentences.push_back(i18n("Undecided: {}.", i18n.join_names(undecided, 2)));
   }
-  if (tried == 0 && uncertain > 0) {
-    sentences.push_back(i18n("No other values were tested."));
-  } else if (tried < uncertain) {
-    sentences.push_back(i18n("Uncertain inputs tested: {} of {}.", tried, uncertain));
+  if (!open.empty()) {
+    sentences.push_back(
+        tried == 0 ? i18n("No other values were tested.")
+                   : i18n("Not tested, and may change the choice: {}.", i18n.join_names(open, 2)));
   }
   return join(sentences, " ");
 }

@@ -462,6 +462,11 @@ std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatte
 std::string yearly_downtime_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const bool overloaded =
       design.assessment.overload_cause && design.compliance == ObjectiveCompliance::misses;
+  if (const ServiceEstimates* const other = other_service_over_budget(p.purchase, design)) {
+    return p.i18n(
+        overloaded ? "the service {} is overloaded {} a year" : "the service {} is down {} a year",
+        escape_html(other->name), p.rounded_duration_text(other->downtime_per_year_s));
+  }
   double total_downtime_s = 0.0;
   for (const YearForecast& year : design.year_forecasts) total_downtime_s += year.downtime_s.value;
   for (std::size_t y = 0; y < design.year_forecasts.size() && design.year_forecasts.size() > 1 &&

@@ -21,6 +21,8 @@ const std::map<std::string_view, KeyLabel> kKeyLabels{
     {"afr", "annual failure rate"},
     {"fit", "failures in a billion hours"},
     {"mttr", "time to repair"},
+    {"ride_through", "battery runtime"},
+    {"recharge", "time to recharge"},
     {"time_to_repair", "time to repair"},
     {"availability", "availability"},
     {"fails_on_demand", "chance of a failed failover"},

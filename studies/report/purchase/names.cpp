@@ -97,6 +97,11 @@ std::optional<std::string> common_level_phrase(const Localiser& i18n, const Fact
 
 /// Describes a number of components, and their replication mode if the label has one.
 std::string count_setting_text(const Localiser& i18n, const FactorSetting& setting) {
+  if (const std::size_t details = setting.level_label.find(" ("); details != std::string::npos) {
+    FactorSetting plain = setting;
+    plain.level_label.resize(details);
+    return count_setting_text(i18n, plain) + setting.level_label.substr(details);
+  }
   const std::string factor = factor_text(setting);
   const std::size_t space = setting.level_label.find(' ');
   const std::string count = setting.level_label.substr(0, space);
@@ -179,12 +184,21 @@ bool is_only_failure_mode(const NumericModelInput& input,
   const std::string entry = input.key_path.substr(0, mode_begin);
   const std::string mode = input.key_path.substr(0, input.key_path.find('.', mode_begin) + 1);
   const auto is_of_other_mode = [&](const NumericModelInput& other) {
-    return path_with_range_wildcard(other.key_path).starts_with(path_with_range_wildcard(entry)) &&
-           !path_with_range_wildcard(other.key_path).starts_with(path_with_range_wildcard(mode));
+    const auto general = [](const std::string& path) {
+      return path_with_range_wildcard(path_of_series(path));
+    };
+    return general(other.key_path).starts_with(general(entry)) &&
+           !general(other.key_path).starts_with(general(mode));
   };
   return std::ranges::none_of(topologies, [&](const Topology* topology) {
     return std::ranges::any_of(topology->resolved_document->inputs, is_of_other_mode);
   });
+}
+
+/// False for a name that says more than "failure" does, such as "ransomware".
+bool is_generic_mode(const std::string& name) {
+  constexpr std::array kNames{"crash", "hardware", "failure", "fault", "outage", "down"};
+  return contains(kNames, name);
 }
 
 bool has_type(const TopologyComponent& component, const std::string& type) {
@@ -243,6 +257,16 @@ std::string setting_text(const Localiser& i18n, const FactorSetting& setting,
   return i18n("{} ({})", factor, is_value ? readable_value(i18n, label).value : label);
 }
 
+std::string level_text(const Localiser& i18n, const FactorSetting& setting) {
+  if (setting.kind != FactorSetting::Kind::count) return short_setting_text(i18n, setting, {});
+  std::string label = setting.level_label;
+  for (const std::string mode : {"asynchronous", "synchronous"}) {
+    if (const std::size_t at = label.find(" " + mode); at != std::string::npos)
+      label.replace(at + 1, mode.size(), i18n(mode.c_str()));
+  }
+  return label;
+}
+
 std::string short_setting_text(const Localiser& i18n, const FactorSetting& setting,
                                const std::vector<FactorSetting>& all) {
   const bool needs_factor =
@@ -269,7 +293,9 @@ std::string input_name(const Localiser& i18n, const NumericModelInput& input,
       return std::ranges::count(kTables, key) > 0;
     };
     const bool is_filler = path[i] == "cost" || path[i] == "workload" || path[i] == "profile";
-    if (path[i - 1] == "failures" && is_only_failure_mode(input, topologies)) continue;
+    if (path[i - 1] == "failures" && is_only_failure_mode(input, topologies) &&
+        is_generic_mode(path[i]))
+      continue;
     if (i > 2 && is_table(path[i - 1])) {
       details.push_back(failure_mode_word(i18n, path[i]));  // a name that the user chose
     } else if (!is_filler && !is_table(path[i])) {

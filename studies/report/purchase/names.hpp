@@ -14,6 +14,8 @@ namespace nines::report::purchase {
 bool is_left_out(const FactorSetting& setting);
 /// Returns the factor's title, or else its name with spaces between the words.
 std::string factor_text(const FactorSetting& setting);
+/// Returns the level alone, for a table with a column for each factor.
+std::string level_text(const Localiser& i18n, const FactorSetting& setting);
 
 /// Describes the level of one factor: "29 hosts", "storage (SAN)", "keep the servers", "without
 /// cache". `all` holds the levels of all factors of the design.

@@ -170,9 +170,8 @@ std::vector<std::string> parts_not_in(const PurchaseReportFormatter& p,
   for (const PartCosts& part : parts) {
     std::size_t shared = 0;
     for (const PartCosts& other : others) {
-      const bool is_same = part_name(p, other) == part_name(p, part) &&
-                           other.unit_price == part.unit_price &&
-                           other.unit_running_cost_per_year == part.unit_running_cost_per_year;
+      const bool is_same =
+          part_name(p, other) == part_name(p, part) && other.unit_price == part.unit_price;
       if (is_same) shared += other.quantity;
     }
     if (part.quantity <= shared) continue;
@@ -204,6 +203,18 @@ std::string parts_difference_text(const PurchaseReportFormatter& p, const Candid
   std::string text;
   if (!added.empty()) text += p.i18n(" It adds {}.", p.i18n.join_names(added, 2));
   if (!dropped.empty()) text += p.i18n(" It drops {}.", p.i18n.join_names(dropped, 2));
+  for (const PartCosts& part : design.costs.parts) {
+    std::optional<double> extra;  // over the most similar part of the chosen design
+    for (const PartCosts& other : chosen) {
+      if (part_name(p, other) != part_name(p, part) || other.unit_price != part.unit_price)
+        continue;
+      const double difference = part.unit_running_cost_per_year - other.unit_running_cost_per_year;
+      if (!extra || std::fabs(difference) < std::fabs(*extra)) extra = difference;
+    }
+    if (extra.value_or(0.0) == 0) continue;
+    text += p.i18n(*extra > 0 ? " {} costs {} a year more." : " {} costs {} a year less.",
+                   part_name(p, part), p.exact_money(std::fabs(*extra)));
+  }
   return text;
 }
 

@@ -179,6 +179,7 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result, 
       return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
                                                         : missed_objective_text(d, lifetime_s);
     case nines::DesignVerdict::costs_more: {
+      if (misses_availability(d)) return "misses availability";
       const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
       if (extra_cost >=
           std::max(result.cost_tolerance_per_year, 1e-9 * std::fabs(d.cost_per_year))) {
@@ -277,7 +278,8 @@ std::string chosen_design_text(const Study& study, const PlanResult& result, dou
       "{} a year{}", price_text(chosen.estimates, cost.value),
       cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
   if (result.is_conclusive) {
-    out += fmt::format("  the cheapest{}, with {:.10g} % confidence: {}\n",
+    out += fmt::format("  the cheapest{}{}, with {:.10g} % confidence: {}\n",
+                       study.search ? " finalist" : "",
                        chosen.objectives.empty() ? "" : " that meets the objectives",
                        100.0 * study.plan_settings.confidence, price);
   } else {
@@ -378,7 +380,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result, dou
                                const AnsiStyle& style) {
   std::vector<const DesignAssessment*> shown;
   constexpr std::size_t kMaxDesignsToListAll = 12;
-  const bool list_all = result.designs.size() <= kMaxDesignsToListAll;
+  const bool list_all = study.search || result.designs.size() <= kMaxDesignsToListAll;
   for (const DesignAssessment& d : result.designs) {
     if (list_all || d.is_pareto_optimal || result.chosen_index == d.design_index)
       shown.push_back(&d);
@@ -415,8 +417,10 @@ std::string designs_table_text(const Study& study, const PlanResult& result, dou
   headers.emplace_back("");
   TextTable table(headers);
   for (const DesignAssessment* d : shown) {
-    std::vector<std::string> cells{result.chosen_index == d->design_index ? "▶" : "",
-                                   fmt::format("{}", d->design_index + 1)};
+    std::vector<std::string> cells{
+        result.chosen_index == d->design_index ? "▶" : "",
+        fmt::format("{}{}", d->design_index + 1,
+                    study.search && d->design_index == 0 ? " today" : "")};
     for (const auto& label : level_labels(study, d->design_index))
       cells.push_back(label.value_or("·"));
     for (std::string& cell : design_table_cells(*d, metric_columns))

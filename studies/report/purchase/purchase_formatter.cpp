@@ -5,6 +5,7 @@
 #include <cmath>
 #include <functional>
 #include <map>
+#include <set>
 
 #include "engine/base/lists.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
@@ -130,8 +131,11 @@ std::string PurchaseReportFormatter::cases_in_100_text(const Estimate& share,
 }
 
 std::string PurchaseReportFormatter::downtime_label() const {
-  return counts_service_hours() ? i18n("Yearly downtime in service hours")
-                                : i18n("Mean yearly downtime");
+  const std::string label = counts_service_hours() ? i18n("Yearly downtime in service hours")
+                                                   : i18n("Mean yearly downtime");
+  const bool is_ambiguous =
+      best_design() != nullptr && best_design()->compiled->topology->services.size() > 1;
+  return is_ambiguous ? i18n("{} ({})", label, escape_html(purchase.reported_service_name)) : label;
 }
 
 std::string PurchaseReportFormatter::service_hours_text() const {
@@ -292,6 +296,16 @@ std::string PurchaseReportFormatter::assumption_name(const InputAssumption& assu
 
 std::string PurchaseReportFormatter::input_value_text(const std::string& text_as_written) const {
   std::string text = escape_html(readable_value(i18n, text_as_written).value);
+  // With a `unit`, loads and capacities are amounts, though the file writes them as rates.
+  if (text_as_written.ends_with("/s") && best_design() != nullptr) {
+    std::set<std::string> units;
+    for (const TopologyService& service : best_design()->compiled->topology->services) {
+      if (service.has_workload()) units.insert(service.spec.workload->unit.value_or(""));
+    }
+    if (units.size() == 1 && !units.begin()->empty())
+      text =
+          escape_html(text_as_written.substr(0, text_as_written.size() - 2) + " " + *units.begin());
+  }
   for (std::size_t i = 1; i < text.size(); ++i) {  // keep each number with its unit
     if (text[i] == ' ' && text[i - 1] >= '0' && text[i - 1] <= '9') text.replace(i, 1, "\u00a0");
   }

@@ -1,7 +1,9 @@
 #include "studies/report/purchase/purchase_text.hpp"
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
@@ -73,7 +75,11 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
   std::string lines;
   std::size_t tried = 0;
   std::size_t uncertain = 0;
-  for (const InputAssumption& a : purchase.assumptions) {
+  std::vector<std::string> open;
+  std::vector<InputAssumption> by_influence = purchase.assumptions;
+  sort_stably(by_influence, std::greater<>(), &InputAssumption::influence);
+  for (const InputAssumption& a : by_influence) {
+    if (a.is_open()) open.push_back(a.input.display_name());
     tried += a.was_sensitivity_tested ? 1 : 0;
     uncertain += a.is_uncertain() ? 1 : 0;
     for (const SensitivityTrial& trial : a.sensitivity_trials) {
@@ -87,11 +93,20 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
                       !trial.is_conclusive ? "undecided"
                       : trial.chosen_index ? study.design_title(*trial.chosen_index)
                                            : "no design meets the objectives");
+      if (trial.threshold_text.empty()) continue;
+      lines += fmt::format("    the choice changes {} about {}\n",
+                           trial.input_multiplier < 1 ? "below" : "above", trial.threshold_text);
     }
   }
   if (tried == 0) return {};
-  lines += lines.empty() ? "  no tested value changes the choice\n"
-                         : "  no other tested value changes the choice\n";
+  if (open.empty()) {
+    lines +=
+        fmt::format("  no {}tested value changes the choice{}\n", lines.empty() ? "" : "other ",
+                    tried < uncertain ? "; the other inputs have too little influence" : "");
+  } else {
+    lines += fmt::format("  not tested, and may change the choice: {}\n",
+                         Localiser(Language::english).join_names(open, 3));
+  }
   return "\n" + style.bold("Sensitivity of the choice:") +
          style.faint(fmt::format(" {} of {} tested, one at a time", tried,
                                  format_count(uncertain, "input"))) +
@@ -120,6 +135,26 @@ std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purc
   return lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
 }
 
+Json texts_json(const std::vector<std::string>& texts) {
+  Json all = Json::array();
+  for (const std::string& text : texts) all.push_back(text);
+  return all;
+}
+
+Json search_json(const PurchaseAnalysis& purchase) {
+  const SearchSummary& search = *purchase.search;
+  const std::optional<std::size_t> redundant =
+      purchase.spofs.empty() ? purchase.chosen_index : search.cheapest_without_spof;
+  Json steps = Json::array();
+  for (const std::vector<Message>& of_design : search.steps_by_design)
+    steps.push_back(texts_json(in_english(of_design)));
+  return {{"designs", search.simulated_design_count},
+          {"complete", search.is_complete},
+          {"unpriced", texts_json(search.unpriced)},
+          {"steps", steps},
+          {"cheapest_without_spof", redundant ? Json(*redundant + 1) : Json(nullptr)}};
+}
+
 Json lifetime_costs_json(const LifetimeCosts& c) {
   return {{"buy", c.capital},
           {"buy_now", c.upfront},
@@ -145,14 +180,20 @@ std::vector<const Assumption*> assumptions_behind_choice(const TypicalChoice& ty
 
 std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
                           const AnsiStyle& style) {
-  if (!purchase.chosen_index) return {};
-  return typical_choice_text(study, purchase, style) +
+  const Localiser english(Language::english);
+  SummaryLines lines = chosen_design_notes(english, purchase);
+  append(lines, search_notes(english, purchase));
+  std::string notes = lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
+  if (!purchase.chosen_index) return notes;
+  return notes + typical_choice_text(study, purchase, style) +
          lifetime_costs_text(purchase, purchase.designs[*purchase.chosen_index], style) +
          (purchase.is_conclusive ? break_even_text(study, purchase, style) : "") +
          sensitivity_text(study, purchase, style);
 }
 
 void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
+  if (purchase.chosen_index) plan["spofs"] = texts_json(purchase.spofs);
+  if (purchase.search) plan["search"] = search_json(purchase);
   if (!purchase.chosen_or_closest_design_index) return;
   if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
     add_assumptions_json(plan, typical->estimates);
@@ -184,6 +225,7 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
                     {"tried", trial.input_value_text},
                     {"chosen", trial.chosen_index ? Json(*trial.chosen_index + 1) : Json(nullptr)},
                     {"sure", trial.is_conclusive}};
+      if (!trial.threshold_text.empty()) entry["changes_at"] = trial.threshold_text;
       trials.push_back(std::move(entry));
     }
   }

@@ -10,7 +10,7 @@ namespace nines::report {
 std::vector<const Assumption*> assumptions_behind_choice(const TypicalChoice& typical);
 
 /// Returns the chosen design's lifetime and yearly costs, the break-even prices of downtime, and
-/// the sensitivity analysis. Returns "" if no design was chosen.
+/// the sensitivity analysis.
 std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
                           const AnsiStyle& style);
 

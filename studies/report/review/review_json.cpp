@@ -32,6 +32,17 @@ Json locations_json(const CandidateChange& change) {
   return places;
 }
 
+void add_price_json(const CandidateChange& change, Json& json) {
+  if (!change.price.empty())
+    json["price_per_year"] = change.price_per_year ? Json(*change.price_per_year) : Json(nullptr);
+}
+
+Json price_schema() {
+  return with_description(
+      {{"type", {"number", "null"}}},
+      "Topologies only: what the change adds to the yearly costs; null if unpriced");
+}
+
 Json data_change_json(const ReviewedDataChange& reviewed) {
   const CandidateChange& change = reviewed.change;
   return {{"id", change.id},
@@ -67,7 +78,8 @@ Json data_change_schema(const Json& estimate) {
             "Without the change; for a backup, if all copies are erased once in 20 years")},
        {"lost_writes_after_per_year", with_description(estimate, "The same with the change")},
        {"saves_per_year_s",
-        with_description(estimate, "Failed requests of the entry that gains least")}});
+        with_description(estimate, "Failed requests of the entry that gains least")}},
+      {{"price_per_year", price_schema()}});
 }
 
 Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) {
@@ -77,6 +89,8 @@ Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) 
                {"title", change.title.english()},
                {"finding", change.finding.english()},
                {"write", change.edit.english()}};
+  add_price_json(change, json);
+  if (reviewed.lost_writes) json["lost_writes_per_year"] = estimate_json(*reviewed.lost_writes);
   // The text quotes the default inputs, which `--set` may have replaced.
   if (!change.rests_on.empty() && review.options.what_if.assignments.empty())
     json["rests_on"] = change.rests_on.english();
@@ -115,6 +129,8 @@ Json reviewed_change_schema(const Json& estimate) {
                          "By entry: what the change saves if made alone, or on top of the change "
                          "that it follows. Negative if more requests fail")}},
       {{"entry", text("The entry whose saving decided the verdict")},
+       {"price_per_year", price_schema()},
+       {"lost_writes_per_year", with_description(estimate, "Topologies only: with this change")},
        {"rests_on", text("The guess or assumption behind the saving; absent with --set")},
        {"not_counted", text("A cost of the change that the model leaves out")},
        {"follows", text("The id of the change that must be made first")},
@@ -147,8 +163,11 @@ std::string review_json(const Review& review, const ImportResult& imported,
   }
   if (review.lost_writes) json["lost_writes_per_year"] = estimate_json(*review.lost_writes);
   json["data_changes"] = Json::array();
-  for (const ReviewedDataChange& change : review.data_changes)
-    json["data_changes"].push_back(data_change_json(change));
+  for (const ReviewedDataChange& change : review.data_changes) {
+    Json entry = data_change_json(change);
+    add_price_json(change.change, entry);
+    json["data_changes"].push_back(std::move(entry));
+  }
   json["remains"] = Json::array();
   for (const Message& risk : imported.remaining_risks) json["remains"].push_back(risk.english());
   return json.dump(2) + "\n";

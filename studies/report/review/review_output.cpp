@@ -15,9 +15,18 @@ namespace nines::report {
 namespace {
 
 constexpr std::size_t kReviewWidth = 100;
+constexpr std::size_t kNoteIndent = 14;
+
+/// Options are neither wrapped nor escaped, so that they can be pasted.
+bool is_command_line(const std::string& text) { return text.starts_with("--set "); }
+
+std::string markdown_of(const std::string& text) {
+  return is_command_line(text) ? markdown_code_span(text) : escape_markdown(text);
+}
 
 /// Returns `margin`, then `text` wrapped so that it stays to the right of the margin.
 std::string hanging_paragraph(const std::string& margin, const std::string& text) {
+  if (is_command_line(text)) return margin + text + "\n";
   const std::size_t indent = display_width(margin);
   std::string out = margin;
   for (const char c : wrap_text(text, kReviewWidth - indent, "")) {
@@ -66,12 +75,20 @@ std::string advice_terminal_text(const ReviewText& text, const AnsiStyle& style)
 std::string review_terminal_text(const Review& review, const ImportResult& imported,
                                  Language language, const AnsiStyle& style) {
   const ReviewText text = word_review(review, imported, language);
-  std::string out = import_summary_text(imported.summary, style, language);
-  out += fmt::format("\n{}\n", style.bold(wrap_text(text.headline, kReviewWidth, "  ")));
+  std::string out =
+      imported.topology_folder ? "" : import_summary_text(imported.summary, style, language) + "\n";
+  out += fmt::format("{}\n", style.bold(wrap_text(text.headline, kReviewWidth, "  ")));
   if (!text.advice.empty()) out += advice_terminal_text(text, style);
   SummaryLines notes;
-  for (const ReviewLine& note : text.notes)
-    notes.push_back({.label = note.label, .text = note.text, .starts_section = notes.empty()});
+  for (const ReviewLine& note : text.notes) {
+    if (is_command_line(note.text)) {
+      out += summary_lines_text(std::exchange(notes, {}), style);
+      out += hanging_paragraph(std::string(kNoteIndent, ' '), note.text);
+      continue;
+    }
+    notes.push_back(
+        {.label = note.label, .text = note.text, .starts_section = &note == &text.notes.front()});
+  }
   return out + summary_lines_text(notes, style);
 }
 
@@ -85,12 +102,12 @@ std::string review_markdown(const Review& review, const ImportResult& imported, 
     if (!advice.where.empty())
       out += fmt::format("   - {}: {}\n", text.where_heading, markdown_code_span(advice.where));
     for (const ReviewLine& detail : advice.details)
-      out += fmt::format("   - {}: {}\n", detail.label, escape_markdown(detail.text));
+      out += fmt::format("   - {}: {}\n", detail.label, markdown_of(detail.text));
   }
   if (!text.advice.empty()) out += "\n";
   for (const ReviewLine& note : text.notes)
-    out += fmt::format("- **{}**: {}\n", note.label, escape_markdown(note.text));
-  return out + import_summary_markdown(imported.summary, language);
+    out += fmt::format("- **{}**: {}\n", note.label, markdown_of(note.text));
+  return imported.topology_folder ? out : out + import_summary_markdown(imported.summary, language);
 }
 
 }  // namespace nines::report

@@ -66,8 +66,11 @@ class ReviewWriter {
       text.notes.push_back(
           {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes))});
     }
-    for (const ReviewedDataChange& change : review_.data_changes)
+    for (const ReviewedDataChange& change : review_.data_changes) {
       text.notes.push_back({i18n_("Data"), data_advice(change)});
+      if (imported_.topology_folder)
+        text.notes.push_back({i18n_("write"), i18n_(change.change.edit)});
+    }
     add_notes_on_other_changes(text.notes);
     for (const Message& risk : imported_.remaining_risks)
       text.notes.push_back({i18n_("Remains"), i18n_(risk)});
@@ -193,6 +196,12 @@ class ReviewWriter {
         add(i18n_("on top of"), i18n_(earlier.title));
       }
     }
+    if (imported_.topology_folder) add(i18n_.in_context("review")("change"), i18n_(change.title));
+    add(i18n_.in_context("review")("price"), i18n_(change.price));
+    if (reviewed.lost_writes &&
+        reviewed.lost_writes->value + review_.lost_writes.value_or(Estimate{}).value > 0)
+      add(i18n_.in_context("review")("loses"),
+          i18n_("{} writes a year", writes(*reviewed.lost_writes)));
     add(i18n_("write"), i18n_(change.edit));
     if (const std::vector<std::string> names = object_names(change); names.size() > 1)
       add(i18n_("in"), i18n_.join_names(names, kMaxObjectsOfAdvice));
@@ -209,12 +218,15 @@ class ReviewWriter {
     const CandidateChange& change = reviewed.change;
     const Estimate& saved_s = reviewed.saved_s;
     std::string text =
-        i18n_("{}: {}. With {}, {} writes a year are lost, not {}", where(change.locations),
-              i18n_(change.finding), i18n_(change.title), writes(reviewed.lost_writes_after),
-              writes(reviewed.lost_writes_before));
+        i18n_(imported_.topology_folder ? "{}: {}. If you {}, {} writes a year are lost, not {}"
+                                        : "{}: {}. With {}, {} writes a year are lost, not {}",
+              where(change.locations), i18n_(change.finding), i18n_(change.title),
+              writes(reviewed.lost_writes_after), writes(reviewed.lost_writes_before));
     text += saved_s.high < 0 ? i18n_(", and requests fail for {} more", minutes(-saved_s.value))
                              : i18n_(", and no more requests fail measurably");
-    text += i18n_(". Write {}. Rests on {}", i18n_(change.edit), basis(change));
+    text += imported_.topology_folder
+                ? i18n_(". Price: {}", i18n_(change.price))
+                : i18n_(". Write {}. Rests on {}", i18n_(change.edit), basis(change));
     if (!change.not_counted.empty()) text += i18n_(". Not counted: {}", i18n_(change.not_counted));
     return text;
   }
@@ -311,8 +323,13 @@ class ReviewWriter {
     if (review_.entries.size() > 1) intervals = fmt::format("{} {}", worst.name, intervals);
     const bool has_several_savings = changes_with(ChangeVerdict::advised).size() > 1;
     return i18n_(
-        "Minutes are the share of failed requests times a year ({}: {}; simulation error only).{} "
-        "Failure rates are nines' defaults{}, not measured on your system",
+        imported_.topology_folder
+            ? "Minutes are the share of failed requests times a year ({}: {}; simulation error "
+              "only).{} "
+              "The file is taken as written; `nines run` shows what it leaves out"
+            : "Minutes are the share of failed requests times a year ({}: {}; simulation error "
+              "only).{} "
+              "Failure rates are nines' defaults{}, not measured on your system",
         interval_label(), intervals,
         has_several_savings ? i18n_(" Each saving is that of one change, so they need not add up.")
                             : "",

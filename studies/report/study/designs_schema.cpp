@@ -37,6 +37,20 @@ Json lifetime_costs_schema(const Json& estimate) {
        {"all", with_description(estimate, "Total cost")}});
 }
 
+Json search_schema(const Json& design_number) {
+  const Json texts = array_schema_of(kStringType);
+  return with_description(
+      object_schema_of(
+          {{"designs",
+            with_description(kUnsignedType, "Number of designs that the search simulated")},
+           {"complete", with_description({{"type", "boolean"}}, "False if the search ended early")},
+           {"unpriced", with_description(texts, "Not tried, because they have no price")},
+           {"steps",
+            with_description(array_schema_of(texts), "By design: the steps from today's design")},
+           {"cheapest_without_spof", design_number}}),
+      "The search, if the input is a topology");
+}
+
 }  // namespace
 
 std::string compare_output_schema() {
@@ -115,7 +129,9 @@ std::string plan_output_schema() {
        {"text", with_description(kStringType, "Value of the input as written in the file")},
        {"tried", with_description(kStringType, "Value that was tested")},
        {"chosen", chosen},
-       {"sure", kBooleanType}});
+       {"sure", kBooleanType}},
+      {{"changes_at",
+        with_description(kStringType, "About the value at which the choice changes")}});
   const Json design = object_schema_of(
       {{"design", kUnsignedType},
        {"label", kStringType},
@@ -151,6 +167,9 @@ std::string plan_output_schema() {
       {"currency", kStringType},
       {"chosen_with_typical_values",
        with_description(chosen, "Design chosen with typical values in place of ideal defaults")},
+      {"spofs", with_description(array_schema_of(kStringType),
+                                 "Single points of failure of the chosen design")},
+      {"search", search_schema(chosen)},
       {"doubts", with_description(array_schema_of(trial),
                                   "Sensitivity analysis (--sensitivity or --report): the design "
                                   "chosen when one input is changed")}};

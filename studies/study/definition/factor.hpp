@@ -27,7 +27,8 @@ struct Factor {
   std::string name;
   SourceSpan span;  ///< where the study file names the factor
   std::vector<FactorLevel> levels;
-  std::string title = {};  ///< empty if it has none
+  std::string title = {};       ///< empty if it has none
+  bool counts_members = false;  ///< its labels begin with the size of a group
 
   const std::string& display_name() const { return title.empty() ? name : title; }
 };

@@ -1,6 +1,7 @@
 #include "studies/study/definition/perturbation.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <regex>
 
@@ -53,6 +54,11 @@ std::string path_with_range_wildcard(const std::string& path) {
   return close == std::string::npos ? path : path.substr(0, open) + "*" + path.substr(close + 1);
 }
 
+std::string path_of_series(const std::string& path) {
+  static const std::regex kNumbered(R"(^(components\.[^.\[]*-)([0-9]+|\[[^\]]*\])\.)");
+  return std::regex_replace(path, kNumbered, "$1*.");
+}
+
 const UncertaintyRange* find_uncertainty_range(const Topology& topology,
                                                const NumericModelInput& input) {
   const auto it = std::ranges::find(topology.uncertainty_ranges, input.span.begin,
@@ -61,22 +67,24 @@ const UncertaintyRange* find_uncertainty_range(const Topology& topology,
 }
 
 std::string perturbed_input_text(const Topology& topology, const NumericModelInput& input,
-                                 double multiplier) {
+                                 double multiplier, double share_of_way) {
   const UncertaintyRange* const range = find_uncertainty_range(topology, input);
   if (range != nullptr) {
     return range->text_before_value +
-           scale_leading_number(range->nominal_text,
-                                (multiplier < 1 ? range->low : range->high) / range->nominal) +
+           scale_leading_number(
+               range->nominal_text,
+               std::pow((multiplier < 1 ? range->low : range->high) / range->nominal,
+                        share_of_way)) +
            range->text_after_value;
   }
   const Parameter& p = *input.parameter;
-  if (p.type == ValueType::distribution) return scale_durations(input.text_as_written, multiplier);
+  const double factor = std::pow(multiplier, share_of_way);
+  if (p.type == ValueType::distribution) return scale_durations(input.text_as_written, factor);
   const bool is_share = p.type == ValueType::quantity && p.dimension == Dimension::fraction &&
                         p.max <= 1.0 && (multiplier <= 0.5 || multiplier >= 2.0);
   const double share =
       is_share ? parse_quantity(input.text_as_written, p.dimension).value.value_or(0.0) : 0.0;
-  return scale_leading_number(input.text_as_written,
-                              multiplier / (1.0 + (multiplier - 1.0) * share));
+  return scale_leading_number(input.text_as_written, factor / (1.0 + (factor - 1.0) * share));
 }
 
 LoadResult apply_perturbation(LoadResult loaded, const InputPerturbation& perturbation) {
@@ -87,9 +95,11 @@ LoadResult apply_perturbation(LoadResult loaded, const InputPerturbation& pertur
   std::map<std::string, std::string> by_path;
   std::map<std::uint32_t, std::string> by_offset;
   for (const NumericModelInput& input : topology->resolved_document->inputs) {
-    if (path_with_range_wildcard(input.key_path) != perturbation.input_path) continue;
+    const std::string path =
+        perturbation.covers_series ? path_of_series(input.key_path) : input.key_path;
+    if (path_with_range_wildcard(path) != perturbation.input_path) continue;
     by_offset[input.span.begin] = by_path[input.key_path] =
-        perturbed_input_text(*topology, input, perturbation.multiplier);
+        perturbed_input_text(*topology, input, perturbation.multiplier, perturbation.share_of_way);
   }
   if (by_path.empty()) return loaded;
   if (perturbation.input_path.starts_with("parts."))

@@ -8,9 +8,15 @@
 namespace nines {
 
 struct InputPerturbation {
-  std::string input_path;  ///< as returned by `path_with_range_wildcard`
+  std::string input_path;  ///< as returned by `path_with_range_wildcard` or `path_of_series`
   double multiplier = 1.0;
+  double share_of_way = 1.0;  ///< to the perturbed value, on a logarithmic scale
+  bool covers_series = false;
 };
+
+/// Returns `path` with the number or range of its component replaced by "*", as in
+/// "components.web-*.capacity". Members that a search adds or splits off then share one input.
+std::string path_of_series(const std::string& path);
 
 /// Returns `path` with its first name range, such as "[1..4]", replaced by "*".
 std::string path_with_range_wildcard(const std::string& path);
@@ -23,7 +29,7 @@ const UncertaintyRange* find_uncertainty_range(const Topology& topology,
 /// odds of a probability that is halved or doubled. An input with an uncertainty range goes to the
 /// low end of that range if `multiplier` < 1, and otherwise to the high end.
 std::string perturbed_input_text(const Topology& topology, const NumericModelInput& input,
-                                 double multiplier);
+                                 double multiplier, double share_of_way = 1.0);
 
 /// Returns the document with the input perturbed, or unchanged if it has no such input.
 LoadResult apply_perturbation(LoadResult loaded, const InputPerturbation& perturbation);

@@ -11,6 +11,7 @@
 #include "studies/study/definition/bounds.hpp"
 #include "studies/study/definition/read_study.hpp"
 #include "studies/study/definition/study_hints.hpp"
+#include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/quantity.hpp"
@@ -414,7 +415,9 @@ class StudyReader {
         if (entry.key.text == name.name) range_section = section;
       }
     }
-    if (range_section.empty()) {
+    const std::optional<Tier> tier = tier_to_spread(name.name, !range_section.empty());
+    factor.counts_members = tier.has_value();
+    if (range_section.empty() && !tier) {
       diagnostics_.add_error(
           name.span, Message("no component range is named '{}'", name.name),
           ranges.empty() ? "a range is written web-[1..4]" : suggestion_for(name.name, ranges));
@@ -430,8 +433,47 @@ class StudyReader {
         continue;
       }
       factor.levels.push_back(
-          make_component_count_level({range_section, name.name}, value.text, *number.value));
+          tier ? spread_level(*tier, value, *number.value)
+               : make_component_count_level({range_section, name.name}, value.text, *number.value));
     }
+  }
+
+  /// Returns the members that `name` counts, if it is a group or the pattern of its members.
+  std::optional<Tier> tier_to_spread(const std::string& name, bool is_declared_range) const {
+    const LoadResult& base = *loaded_study_.base_topology;
+    if (is_declared_range || !base.topology) return std::nullopt;
+    for (const Tier& tier : find_tiers(*base.topology)) {
+      const YamlValue* const pattern = find_node(base.root, {"groups", tier.name, "members"});
+      std::vector<std::string> members;
+      for (const TopologyComponent* const member : tier.members) members.push_back(member->name);
+      const bool is_named = tier.name == name || (pattern != nullptr && pattern->text == name) ||
+                            std::ranges::is_permutation(members_of(name), members);
+      if (is_named && tier.is_resizable) return tier;
+    }
+    return std::nullopt;
+  }
+
+  FactorLevel spread_level(const Tier& tier, const YamlValue& value, double size) {
+    const LoadResult& base = *loaded_study_.base_topology;
+    const ChangeGenerator generator(base);
+    const LoadResult resized =
+        size > static_cast<double>(tier.members.size() + kMaxAddedMembers)
+            ? LoadResult{base.source}
+            : generator.apply(
+                  base, generator.resize(*base.topology, tier, static_cast<std::size_t>(size)));
+    FactorLevel level{value.text, {}, size};
+    if (!resized.topology) {
+      diagnostics_.add_error(
+          value.span, Message("group '{}' cannot have {} members", tier.name, value.text),
+          Message("it needs {}, and at most {} can be added", tier.needed, kMaxAddedMembers));
+      return level;
+    }
+    for (const auto& [path, yaml] : differing_values(base, resized)) {
+      append(level.topology_changes,
+             read_changes(resolve_paths({{path, value.span}}, UndeclaredNamePolicy::allow),
+                          parse_yaml(SourceText("", yaml), diagnostics_)));
+    }
+    return level;
   }
 
   bool is_type_of_base_topology(const std::string& name) const {

@@ -59,6 +59,21 @@ struct PlanSettings {
 /// One combination of levels: a level index for each factor, or nullopt to keep the base value.
 struct StudyDesign {
   std::vector<std::optional<std::size_t>> level_index_by_factor;
+  /// A design that a search made. Its levels then only describe it.
+  std::shared_ptr<const LoadResult> found_topology = {};
+};
+
+/// What a search for designs did. Its finalists are the designs of a study; today's is the first.
+struct SearchSummary {
+  std::size_t simulated_design_count = 0;
+  bool is_complete = true;  ///< false: it was stopped, or reached its limit on work
+  std::vector<std::string> resized_tiers = {};
+  std::vector<std::string> tiers_without_capacity = {};  ///< one member may carry any load
+  std::vector<std::string> domain_orders = {};  ///< "dc-1+dc-2" explains the level "3 (2+1)"
+  std::vector<std::string> unpriced = {};       ///< not bought, because the price is unknown
+  std::vector<std::vector<Message>> steps_by_design = {};  ///< from today's design
+  Message steps_to_best_guess = {};  ///< to show if the selection confirms no design
+  std::optional<std::size_t> cheapest_without_spof = {};
 };
 
 struct Study {
@@ -73,6 +88,7 @@ struct Study {
   PlanSettings plan_settings;
   bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
   std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
+  std::optional<SearchSummary> search;
 
   /// Returns a text such as "web servers = 4, mode = synchronous", or "as it is" for no changes.
   std::string design_label(std::size_t design) const;

@@ -10,6 +10,7 @@
 #include <QTextBlock>
 
 #include "gui/document/problem_text.hpp"
+#include "gui/results/redundancy_fix.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
@@ -171,8 +172,9 @@ TEST_F(DesignPage, DoublingAndReplacingTheDesignAreOneUndoStepEach) {
   const std::string before = document().text();
   const QString server = to_qstring(document().displayed_topology().name_of(
       document().displayed_topology().groups.front().members.front()));
-  EXPECT_TRUE(document().can_make_redundant(server));
-  EXPECT_FALSE(document().can_make_redundant("nothing"));
+  EXPECT_TRUE(
+      find_redundancy_fix(document(), {report::Remedy::Kind::double_element, to_utf8(server)}));
+  EXPECT_FALSE(find_redundancy_fix(document(), {report::Remedy::Kind::double_element, "nothing"}));
   EXPECT_NE(window().scene().find_component_item(document().make_redundant(server)), nullptr);
   const std::string doubled = document().text();
   document().replace_text("Keep", "nines: 1\n");

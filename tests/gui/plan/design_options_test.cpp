@@ -1,5 +1,5 @@
 // Tests that the Plan form's options produce the designs that they promise.
-#include "gui/plan/purchase_study_request.hpp"
+#include "studies/search/design_options.hpp"
 #include "tests/gui/plan/user_input.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 

@@ -80,7 +80,7 @@ TEST_F(PurchasePlanning, ServerCountMatchesTheClosedFormHoweverServersAreDeclare
     ASSERT_EQ(chosen_design_labels(), "2;");
     for (const CandidateDesign& design : page().purchase_analysis()->designs)
       EXPECT_EQ(design.costs.upfront, 1000 * std::stod(design.factor_settings[0].level_label));
-    EXPECT_NEAR(page().purchase_analysis()->designs[1].downtime_per_year_s.value / kYear_s, 1e-4,
+    EXPECT_NEAR(page().purchase_analysis()->designs[0].downtime_per_year_s.value / kYear_s, 1e-4,
                 1e-5);
     click("plan-inputs");
     type("Number of web", " 1,2 , 3, 4,");
@@ -95,14 +95,7 @@ TEST_F(PurchasePlanning, ComparesDesignsWithDifferentRepairTimes) {
   open_design_with(kServersAsRange);
   click("size groups.web");
   click("add-option");
-  QWidget* const menu = QApplication::activePopupWidget();
-  ASSERT_NE(menu, nullptr);
-  const QList<QAction*> inputs = menu->findChild<QMenu*>()->actions();
-  const auto repair_time = std::ranges::find_if(
-      inputs, [](const QAction* action) { return action->text().contains("time to repair"); });
-  ASSERT_NE(repair_time, inputs.end());
-  (*repair_time)->trigger();
-  menu->close();
+  type("list-search", "repair server");
   const QString option = "input types.server.failures.hardware.mttr";
   type("values " + option, "100h, soon");
   run_planning_for("99.9 %");
@@ -130,7 +123,7 @@ TEST_F(PurchasePlanning, ShowsTheClickedDesignAndOpensItOnTheCanvas) {
   };
   for (int row = 0; row < 3; ++row)
     EXPECT_TRUE(view->page().screen_reader_texts().contains(table().item(row, 1)->text()));
-  click_mark(0);
+  click_mark(1);
   EXPECT_TRUE(contains_text(page(), "Misses"));
   click_mark(2);
   EXPECT_EQ(table().currentRow(), 1);
@@ -141,7 +134,7 @@ TEST_F(PurchasePlanning, ShowsTheClickedDesignAndOpensItOnTheCanvas) {
   EXPECT_TRUE(document().path().isEmpty());
 }
 
-TEST_F(PurchasePlanning, SavedStudyGivesTheSameResultOnTheCommandLine) {
+TEST_F(PurchasePlanning, TheCommandLineAndTheSavedStudyGiveTheSameResult) {
   open_design_with(kServersListedSeparately);
   type("availability", "99.9 %");
   click("start-plan");
@@ -152,7 +145,7 @@ TEST_F(PurchasePlanning, SavedStudyGivesTheSameResultOnTheCommandLine) {
   EXPECT_THROW(page().save_study(path_in_home("shop.yaml")), std::runtime_error);
   QProcess nines;
   nines.start(to_qstring(nines::test::nines_executable_path()),
-              {"plan", path_in_home("buy.yaml"), "--quiet", "--language", "en", "--report",
+              {"plan", path_in_home("shop.yaml"), "--quiet", "--language", "en", "--report",
                path_in_home("command.html")});
   ASSERT_TRUE(nines.waitForFinished(300'000));
   ASSERT_EQ(nines.exitCode(), 0);
@@ -254,16 +247,15 @@ TEST_F(PurchasePlanning, MembersCanHaveTheirOwnPricesAndTabVisitsEveryField) {
 TEST_F(PurchasePlanning, SynchronousReplicationIsChosenOnlyIfLostWritesCostMoreThanItDoes) {
   open_design(kDatabasePair);
   click("size groups.db");
-  click("replication groups.db");
   type("buy replication groups.db", "2000");
   type("lost write", "2");  // 800 USD a year
   find_cheapest();
-  EXPECT_EQ(chosen_design_labels(), "asynchronous;");
+  EXPECT_EQ(chosen_design_labels(), "2 asynchronous;");
   EXPECT_NEAR(page().purchase_analysis()->designs[0].lost_writes_per_year()->value, 400, 20);
   click("plan-inputs");
   type("lost write", "10");  // 4,000 USD a year
   find_cheapest();
-  EXPECT_EQ(chosen_design_labels(), "synchronous;");
+  EXPECT_EQ(chosen_design_labels(), "2 synchronous;");
   EXPECT_EQ(upfront_cost_of_choice(), 4000);
 }
 
@@ -272,11 +264,11 @@ TEST_F(PurchasePlanning, AnOptionalPartIsBoughtOnlyIfTheObjectiveNeedsIt) {
               "  fibre: {kind: node, type: server}\n  lte: {kind: node, type: server}\n");
   click("size groups.web");
   click("add-option");
-  click_menu_item("With or without lte");
+  type("list-search", "without lte");
   run_planning_for("98");
-  EXPECT_EQ(chosen_design_labels(), "without;");
+  EXPECT_EQ(chosen_design_labels(), "1;without;");
   run_planning_for("99.9");
-  EXPECT_EQ(chosen_design_labels(), "with;");
+  EXPECT_EQ(chosen_design_labels(), "2;with;");
 }
 
 TEST_F(PurchasePlanning, TheTableListsAllDesignsAndWorksByKeyboard) {
@@ -303,9 +295,10 @@ TEST_F(PurchasePlanning, TheRecommendationAppearsBeforeTheSensitivityStepEnds) {
   EXPECT_EQ(chosen_design_labels(), "2;");
   EXPECT_TRUE(contains_text(page(), "Checking whether"));
   wait_until_idle();
-  // With twice the repair time, two servers are down 0.04 % of the time, so a third is needed.
-  const QString findings = page().painted_summary().screen_reader_texts().back();
-  EXPECT_TRUE(findings.contains("Time to repair of server: 10 h. At 20 h, the choice is 3 web."))
+  // With a repair time of 14.2 h, two servers are down 0.02 % of the time.
+  const QString findings = page().painted_summary().screen_reader_texts().join(' ');
+  EXPECT_TRUE(
+      findings.contains("Time to repair of server: 10 h. Above about 14 h, the choice is 3 web."))
       << to_utf8(findings);
 }
 
@@ -317,7 +310,7 @@ TEST_F(PurchasePlanning, StoppingKeepsThePartialResult) {
   wait_until_idle();
   ASSERT_NE(page().purchase_analysis(), nullptr) << chosen_design_labels();
   EXPECT_TRUE(contains_text(page(), "The search was stopped"));
-  EXPECT_EQ(table().rowCount(), 3);
+  EXPECT_GE(table().rowCount(), 1);
   page().save_report(path_in_home("page.html"));
   EXPECT_TRUE(read_file_bytes(path_in_home("page.html")).endsWith("</html>\n"));
 }

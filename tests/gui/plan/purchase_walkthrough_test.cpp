@@ -71,7 +71,6 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
   type("run db", "50");
   type("lost write", "50");
   type("availability", "99.99");
-  click("replication groups.db");
   type("buy replication groups.db", "3000");
   find_cheapest();
 

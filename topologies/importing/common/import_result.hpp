@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -68,7 +69,9 @@ struct CandidateChange {
   Message not_counted = {};  ///< a cost of the change that the model leaves out; may be empty
   /// The `id` of a change that this one builds on, as a third replica does on a second; or empty.
   std::string follows = {};
-  bool protects_data = false;  ///< it belongs in `ImportResult::data_changes`
+  bool protects_data = false;                 ///< it belongs in `ImportResult::data_changes`
+  Message price = {};                         ///< empty for a configuration, which has no prices
+  std::optional<double> price_per_year = {};  ///< nullopt if it is not fully known
 };
 
 /// A setting that affects availability. `nines compare` names the settings that differ.
@@ -127,6 +130,8 @@ struct ImportResult {
   /// The items of `ImportOptions::optional_dependencies` that named a dependency.
   std::vector<std::string> removed_dependencies = {};
   bool has_before_and_after = false;  ///< a Terraform plan that changes existing resources
+  /// Set if the source is itself a topology, which is under review: the folder of its data files.
+  std::optional<std::string> topology_folder = {};
 };
 
 /// The id of the scenario in which all copies of the data are erased now and then.

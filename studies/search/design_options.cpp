@@ -1,4 +1,4 @@
-#include "gui/plan/purchase_study_request.hpp"
+#include "studies/search/design_options.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -9,8 +9,10 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/study/definition/perturbation.hpp"
 #include "topologies/document/readable_name.hpp"
 #include "topologies/document/resolved.hpp"
+#include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/document_paths.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/default_settings.hpp"
@@ -28,8 +30,6 @@ namespace {
 using OptionKind = DesignOption::Kind;
 using OptionFault = DesignOptionError::Kind;
 
-/// Limits how far a study may grow a group, because adding each member reparses the whole design.
-constexpr std::size_t kMaxAddedMembers = 32;
 /// More designs than a table can usefully list; a study file has no such limit.
 constexpr std::size_t kMaxFormDesigns = 2000;
 
@@ -47,75 +47,9 @@ struct OptionFactor {
   std::string resized_range = {};  ///< if set, the labels of the levels are sizes of this range
 };
 
-/// Returns the option's distinct values in order. Throws if there are none.
-std::vector<std::string> split_option_values(const DesignOption& option) {
-  std::vector<std::string> parts(1);
-  int depth = 0;
-  for (const char c : option.values_text) {
-    depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-    if (c == ',' && depth == 0) {
-      parts.emplace_back();
-    } else if (c != ' ' || !parts.back().empty()) {
-      parts.back() += c;
-    }
-  }
-  std::vector<std::string> values;
-  for (std::string& part : parts) {
-    part.erase(part.find_last_not_of(' ') + 1);
-    if (!part.empty()) add_unique(values, part);
-  }
-  if (values.empty()) throw DesignOptionError(OptionFault::no_values, option);
-  return values;
-}
-
-/// Adds the values that turn `from` into `to`. Paths are as long as possible, so that the levels of
-/// different factors overlap as little as possible.
-void add_differing_values(OptionLevel& level, const KeyPath& path, const YamlValue* from,
-                          const YamlValue& to) {
-  if (from != nullptr && to_flow_yaml(*from) == to_flow_yaml(to)) return;
-  constexpr std::size_t kMaxPathLength = 3;  // section, entry and key
-  const auto is_kept = [&](const MapEntry& entry) {
-    const YamlValue* const kept = to.find(entry.key.text);
-    // The keys of a new policy are not valid paths into the old group.
-    return entry.key.text == kCitationKey ||
-           (kept != nullptr && (entry.key.text != "policy" || kept->text == entry.value.text));
-  };
-  const bool can_descend =
-      path.empty() ||
-      (to.kind == YamlValue::Kind::map && path.size() < kMaxPathLength &&
-       (from == nullptr ? path.size() == 1 : std::ranges::all_of(from->entries, is_kept)));
-  if (!can_descend) {
-    level.values_by_path[join(path, ".")] = to_flow_yaml(to);
-    return;
-  }
-  for (const auto& [key, value] : to.entries) {
-    if ((path.empty() && key.text == "layout") || key.text == kCitationKey) continue;
-    KeyPath child = path;
-    child.push_back(key.text);
-    add_differing_values(level, child, from == nullptr ? nullptr : from->find(key.text), value);
-  }
-  if (!path.empty()) return;
-  // A section disappears with its last entry, such as a stream that only set another mode.
-  for (const auto& [section, entries] : from->entries) {
-    if (section.text == "layout" || section.text == kCitationKey ||
-        to.find(section.text) != nullptr)
-      continue;
-    for (const MapEntry& entry : entries.entries)
-      level.values_by_path[section.text + "." + entry.key.text] = "none";
-  }
-}
-
-void add_extra_price(OptionLevel& level, const DesignOption& option, std::string name) {
-  std::vector<std::string> prices;
-  if (!option.extra_purchase_price.empty())
-    prices.push_back("buy: " + double_quoted(option.extra_purchase_price));
-  if (!option.extra_running_cost.empty())
-    prices.push_back("run: " + double_quoted(option.extra_running_cost));
-  if (prices.empty()) return;
-  std::ranges::replace_if(
-      name, [](char c) { return std::string_view(" .*").find(c) != std::string_view::npos; }, '-');
-  std::erase_if(name, [](char c) { return c == '[' || c == ']'; });
-  level.values_by_path["costs.extras." + name] = "{" + join(prices, ", ") + "}";
+void add_extra_price(OptionLevel& level, const DesignOption& option) {
+  if (auto price = extra_price_of(option); !price.second.empty())
+    level.values_by_path.insert(std::move(price));
 }
 
 /// Returns the key of the `[1..n]` range that declares exactly `members`, or "" if there is none.
@@ -244,6 +178,12 @@ class GroupFactorBuilder {
 
   std::vector<std::size_t> parse_sizes() const {
     if (size_ == nullptr) return {members_.size()};
+    if (size_->values_text.empty()) {
+      std::vector sizes{members_.size(), members_.size() + 1};
+      if (members_.size() > group_.cut_set_model.min_healthy)
+        sizes.insert(sizes.begin(), members_.size() - 1);
+      return sizes;
+    }
     const std::size_t max_size = members_.size() + kMaxAddedMembers;
     std::vector<std::size_t> sizes;
     for (const std::string& value : split_option_values(*size_)) {
@@ -257,13 +197,16 @@ class GroupFactorBuilder {
     return sizes;
   }
 
-  /// Resizes the group by dropping its last members or cloning some. An empty `mode` is kept.
+  /// An empty `mode` is kept.
   OptionLevel make_level(const std::string& label, std::size_t size,
                          const std::string& mode) const {
     OptionLevel level{label};
     LoadResult variant = design_;
-    for (std::size_t i = members_.size(); i < size; ++i) {
-      variant = with_cloned_component(variant, members_[i % members_.size()]);
+    if (size != members_.size()) {
+      const ChangeGenerator generator(design_);
+      const std::vector<Tier> tiers = find_tiers(*design_.topology);
+      const Tier& tier = *std::ranges::find(tiers, first_.name, &Tier::name);
+      variant = generator.apply(design_, generator.resize(*design_.topology, tier, size));
       if (!variant.topology)
         throw DesignOptionError(OptionFault::cannot_resize, *size_, std::to_string(size));
     }
@@ -271,16 +214,9 @@ class GroupFactorBuilder {
       variant = with_replication_mode(variant, first_.name, mode, replication_->values_text);
       if (!variant.topology)
         throw DesignOptionError(OptionFault::cannot_switch_replication, *replication_);
-      if (mode == "synchronous")
-        add_extra_price(level, *replication_, first_.name + " synchronous replication");
-    } else if (size == 1 && has_replica_feeds(group_)) {
-      // A lone member must not wait for acknowledgements from replicas.
-      LoadResult asynchronous = with_replication_mode(design_, first_.name, "asynchronous");
-      if (asynchronous.topology) variant = std::move(asynchronous);
+      if (mode == "synchronous") add_extra_price(level, *replication_);
     }
-    add_differing_values(level, {}, &design_.root, variant.root);
-    for (std::size_t i = size; i < members_.size(); ++i)
-      level.values_by_path["components." + members_[i]] = "none";
+    level.values_by_path.merge(differing_values(design_, variant));
     return level;
   }
 
@@ -294,9 +230,7 @@ class GroupFactorBuilder {
 };
 
 OptionFactor make_input_factor(const LoadResult& design, const DesignOption& option) {
-  const std::vector<NumericModelInput>& inputs = design.topology->resolved_document->inputs;
-  const NumericModelInput& input =
-      *std::ranges::find(inputs, option.key_path, &NumericModelInput::key_path);
+  const NumericModelInput input = input_of(*design.topology, option);
   OptionFactor factor{&option, option.name};
   for (const std::string& value : split_option_values(option)) {
     const std::string yaml = yaml_scalar(value, true);
@@ -309,7 +243,7 @@ OptionFactor make_input_factor(const LoadResult& design, const DesignOption& opt
     OptionLevel& level = factor.levels.emplace_back(OptionLevel{value});
     if (value == input.text_as_written) continue;
     level.values_by_path[option.key_path] = yaml;
-    add_extra_price(level, option, option.name);
+    add_extra_price(level, option);
   }
   return factor;
 }
@@ -379,23 +313,63 @@ bool are_numbered_copies(const std::vector<std::string>& names) {
 
 }  // namespace
 
+std::vector<std::string> split_option_values(const DesignOption& option) {
+  std::vector<std::string> parts(1);
+  int depth = 0;
+  for (const char c : option.values_text) {
+    depth += c == '(' ? 1 : c == ')' ? -1 : 0;
+    if (c == ',' && depth == 0) {
+      parts.emplace_back();
+    } else if (c != ' ' || !parts.back().empty()) {
+      parts.back() += c;
+    }
+  }
+  std::vector<std::string> values;
+  for (std::string& part : parts) {
+    part.erase(part.find_last_not_of(' ') + 1);
+    if (!part.empty()) add_unique(values, part);
+  }
+  if (values.empty()) throw DesignOptionError(OptionFault::no_values, option);
+  return values;
+}
+
+std::pair<std::string, std::string> extra_price_of(const DesignOption& option) {
+  std::vector<std::string> prices;
+  if (!option.extra_purchase_price.empty())
+    prices.push_back("buy: " + double_quoted(option.extra_purchase_price));
+  if (!option.extra_running_cost.empty())
+    prices.push_back("run: " + double_quoted(option.extra_running_cost));
+  std::string name =
+      option.name + (option.kind == OptionKind::replication ? " synchronous replication" : "");
+  std::ranges::replace_if(
+      name, [](char c) { return std::string_view(" .*").find(c) != std::string_view::npos; }, '-');
+  std::erase_if(name, [](char c) { return c == '[' || c == ']'; });
+  return {"costs.extras." + name, prices.empty() ? "" : "{" + join(prices, ", ") + "}"};
+}
+
+NumericModelInput input_of(const Topology& design, const DesignOption& option) {
+  NumericModelInput input =
+      *std::ranges::find(design.resolved_document->inputs, option.key_path,
+                         [](const NumericModelInput& one) { return path_of_series(one.key_path); });
+  input.key_path = option.key_path;
+  return input;
+}
+
+void check_design_option(const LoadResult& design, const DesignOption& option) {
+  const bool is_left_to_search =
+      option.kind == OptionKind::replication ||
+      (option.kind == OptionKind::group_size && option.values_text.empty());
+  if (!is_left_to_search) make_study_yaml(design, {{option}, {}}, "");
+}
+
 std::vector<DesignOption> list_group_options(const LoadResult& design) {
   std::vector<DesignOption> options;
   if (!design.topology) return options;
-  for (const TopologyGroup& group : design.topology->groups) {
-    const std::string& name = group.declared_name();
-    if ((group.shard && group.shard->index > 0) || !find_node(design.root, {"groups", name}))
-      continue;
-    const std::size_t size = group.members.size();
-    if (size > 0 && !group.shard &&
-        std::ranges::none_of(group.members, &ComponentOrGroupRef::is_group)) {
-      const bool is_fixed_minimum = group.spec.min_healthy.is_explicit() &&
-                                    group.spec.min_healthy.text == std::to_string(size);
-      const std::string smaller =
-          size > 1 && !is_fixed_minimum ? fmt::format("{}, ", size - 1) : "";
-      options.push_back({OptionKind::group_size, name, "groups." + name,
-                         fmt::format("{}{}, {}", smaller, size, size + 1)});
-    }
+  for (const Tier& tier : find_tiers(*design.topology)) {
+    const std::string& name = tier.name;
+    if (tier.group == nullptr || !find_node(design.root, {"groups", name})) continue;
+    const TopologyGroup& group = *tier.group;
+    if (!group.shard) options.push_back({OptionKind::group_size, name, "groups." + name});
     if (!replication_modes(*design.topology, group).empty()) {
       const bool has_lag = *group.spec.replication->stream.mode == ReplicationMode::asynchronous;
       options.push_back(
@@ -436,10 +410,12 @@ std::vector<DesignOption> list_input_options(const LoadResult& design) {
   std::vector<DesignOption> options;
   if (!design.topology) return options;
   for (const NumericModelInput& input : design.topology->resolved_document->inputs_in_use()) {
-    if (!input.key_path.starts_with("parts")) {
+    if (input.key_path.starts_with("parts")) continue;
+    NumericModelInput shared = input;
+    shared.key_path = path_of_series(input.key_path);
+    if (std::ranges::count(options, shared.key_path, &DesignOption::key_path) == 0)
       options.push_back(
-          {OptionKind::input, input.display_name(), input.key_path, input.text_as_written});
-    }
+          {OptionKind::input, shared.display_name(), shared.key_path, input.text_as_written});
   }
   return options;
 }

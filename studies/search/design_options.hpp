@@ -1,4 +1,5 @@
-// Turns the Plan page's form (options to compare, limits to meet) into a study's YAML file.
+// The options to which a buyer limits a search, and the study file that tries all their
+// combinations.
 #pragma once
 
 #include <cstddef>
@@ -23,7 +24,7 @@ struct DesignOption {
   Kind kind = Kind::group_size;
   std::string name = {};      ///< the name of the group or part, or the input's display name
   std::string key_path = {};  ///< such as "groups.db" or "types.server.failures.disk.mttr"
-  /// Comma-separated sizes or input values; commas in parentheses do not separate. For
+  /// Comma-separated sizes (empty: any) or input values; commas in parentheses do not separate. For
   /// `replication`: the lag when asynchronous, or empty to keep the lag that the design has.
   std::string values_text = {};
   // What synchronous replication, or an input value other than the design's, costs in addition.
@@ -69,6 +70,15 @@ struct DesignOptionError : std::invalid_argument {
   std::string value;
   Message detail;
 };
+
+/// Returns the option's distinct values in order. Throws `DesignOptionError` if there are none.
+std::vector<std::string> split_option_values(const DesignOption& option);
+/// Returns the key path and the YAML of the option's extra price. The YAML is empty if it has none.
+std::pair<std::string, std::string> extra_price_of(const DesignOption& option);
+/// Returns the input that an option of the kind `input` varies, in all components of one series.
+NumericModelInput input_of(const Topology& design, const DesignOption& option);
+/// Throws `DesignOptionError` if a value of the option does not fit `design`.
+void check_design_option(const LoadResult& design, const DesignOption& option);
 
 /// Returns the study file's text. `design` must be valid. Throws `DesignOptionError`.
 std::string make_study_yaml(const LoadResult& design, const PurchaseStudyRequest& request,

@@ -1,0 +1,95 @@
+#include "studies/report/purchase/design_notes.hpp"
+
+#include <map>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "studies/report/purchase/names.hpp"
+#include "topologies/editing/changes/differences.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxNamesInDesignNote = 8;
+
+/// Returns "dc-1: 2 × web, 1 × db; dc-2: …".
+std::string placement_text(const Localiser& i18n, const Topology& topology) {
+  std::map<std::string, std::vector<std::string>> contents;
+  for (const Tier& tier : find_tiers(topology)) {
+    std::map<std::string, int> counts;
+    for (const TopologyComponent* const member : tier.members)
+      ++counts[home_domain(topology, *member)];
+    counts.erase("");
+    for (const auto& [domain, count] : counts)
+      contents[domain].push_back(fmt::format("{}\u00a0×\u00a0{}", count, tier.name));
+  }
+  std::vector<std::string> texts;
+  for (const auto& [domain, tiers] : contents)
+    texts.push_back(fmt::format("{}: {}", domain, join(tiers, ", ")));
+  const std::string text = join(first_n(texts, kMaxNamesInDesignNote), "; ");
+  return texts.size() > kMaxNamesInDesignNote
+             ? text + i18n("; and {} more", texts.size() - kMaxNamesInDesignNote)
+             : text;
+}
+
+std::string redundant_design_text(const Localiser& i18n, const PurchaseAnalysis& purchase) {
+  const std::optional<std::size_t> index = purchase.search->cheapest_without_spof;
+  if (!index) return i18n("no such design was found that meets the objectives");
+  const CandidateDesign& design = purchase.designs[*index];
+  return i18n("the cheapest costs {} a year. From today's design: {}",
+              purchase::with_currency(i18n, format_money(design.assessment.cost_per_year),
+                                      purchase.currency),
+              i18n(join_steps(purchase.search->steps_by_design[*index])));
+}
+
+}  // namespace
+
+SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {
+  SummaryLines lines;
+  if (!purchase.chosen_index) return lines;
+  if (purchase.search)
+    lines.push_back({i18n("Steps"),
+                     i18n(join_steps(purchase.search->steps_by_design[*purchase.chosen_index]))});
+  const std::string placement =
+      placement_text(i18n, *purchase.designs[*purchase.chosen_index].compiled->topology);
+  if (!placement.empty()) lines.push_back({i18n("Placement"), placement});
+  const std::vector<std::string>& spofs = purchase.spofs;
+  lines.push_back({"SPOF",
+                   spofs.empty() ? i18n("no single point of failure")
+                                 : i18n(spofs.size() == 1 ? "{} is a single point of failure"
+                                                          : "{} are single points of failure",
+                                        i18n.join_names(spofs, kMaxNamesInDesignNote)),
+                   spofs.empty() ? SummaryTone{} : SummaryTone::warning});
+  if (purchase.search && !spofs.empty())
+    lines.push_back({i18n("Without SPOF"), redundant_design_text(i18n, purchase)});
+  return lines;
+}
+
+SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {
+  if (!purchase.search) return {};
+  const SearchSummary& search = *purchase.search;
+  const auto names = [&](const std::vector<std::string>& all) {
+    return i18n.join_names(all, kMaxNamesInDesignNote);
+  };
+  std::string text = i18n("{} designs, not all that are possible; the choice is among these",
+                          search.simulated_design_count);
+  if (!search.resized_tiers.empty()) text += i18n(". Varied: {}", names(search.resized_tiers));
+  if (!search.domain_orders.empty())
+    text += i18n(". Brackets count the members in {}", names(search.domain_orders));
+  SummaryLines lines{{i18n("Searched"), text}};
+  const auto warn = [&](const std::string& warning) {
+    lines.push_back({i18n("Warning"), warning, SummaryTone::warning});
+  };
+  if (!search.is_complete) warn(i18n("the search ended early; plan again from the chosen design"));
+  if (!purchase.chosen_index && !search.steps_to_best_guess.empty())
+    lines.push_back({i18n("Closest"), i18n(search.steps_to_best_guess)});
+  if (!search.unpriced.empty())
+    warn(i18n("not tried, because they have no `cost`: {}", names(search.unpriced)));
+  if (!search.tiers_without_capacity.empty())
+    warn(i18n("one member of {} is taken to carry any load; set `capacity` or `min_healthy`",
+              names(search.tiers_without_capacity)));
+  return lines;
+}
+
+}  // namespace nines::report

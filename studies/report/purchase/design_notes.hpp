@@ -1,0 +1,16 @@
+// Words where the chosen design stands, what can still stop it alone, and how it was found. The
+// terminal, the report and the GUI show the same lines.
+#pragma once
+
+#include "studies/purchase/purchase.hpp"
+#include "studies/report/format/localiser.hpp"
+#include "studies/report/summary/summary.hpp"
+
+namespace nines::report {
+
+/// Returns the steps from today's design, the placement and the single points of failure.
+SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& purchase);
+/// Returns what a search tried and left out; nothing for a study file.
+SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchase);
+
+}  // namespace nines::report

@@ -1,0 +1,131 @@
+#include "studies/search/design_score.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "engine/base/lists.hpp"
+#include "studies/estimate/failed_requests.hpp"
+#include "studies/plan/plan_design.hpp"
+#include "studies/rare_events/estimates/combine.hpp"
+#include "studies/run/run_campaign.hpp"
+#include "studies/uncertainty/perturbed_inputs.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kScoredYears = 2'500.0;
+constexpr double kMaxScoredFailuresAndRepairs = 2e5;
+constexpr double kFailuresAndRepairsOfFirstLook = 1.5e4;
+constexpr double kMinRunsOfFirstLook = 16.0;
+constexpr std::uint64_t kScoredRareEventBlocks = 4;
+constexpr double kCpuToPlanRareEvents_s = 0.1;
+constexpr double kScoreConfidence = 0.9;
+/// An upper limit allows for unseen events, and may never fall below an objective's limit.
+constexpr double kMaxSafetyMargin = 1.25;
+
+/// Returns the figure of an objective divided by its limit, so that at most 1 meets it.
+Estimate share_of_limit(const ObjectiveResult& o, double lifetime_years) {
+  constexpr double kTiny = 1e-12;
+  if (o.mean && !o.is_minimum)
+    return map_increasing(*o.mean, [&](double x) { return x / std::max(o.limit, kTiny); });
+  if (o.mean) {
+    return map_decreasing(*o.mean, [&](double x) {
+      return o.limit < 1.0 ? (1.0 - x) / (1.0 - o.limit) : o.limit / std::max(x, kTiny);
+    });
+  }
+  if (!o.share_met()) return {0.0, 0.0, 0.0};
+  // If no lifetime passes without a violation, the years still tell the better design.
+  const bool by_year = o.share_met()->value == 0 && o.share_of_years_met;
+  return map_decreasing(by_year ? *o.share_of_years_met : *o.share_met(), [&](double met) {
+    return (by_year ? lifetime_years : 1.0) * std::log(std::max(met, kTiny)) /
+           std::log(o.required_share);
+  });
+}
+
+void add_violation(const Estimate& share, Estimate& violation) {
+  const auto excess = [](double x) { return x > 1.0 ? std::log(std::min(x, 1e30)) : 0.0; };
+  violation.value += excess(share.value);
+  violation.low += excess(share.low);
+  violation.high += excess(std::min(share.high, kMaxSafetyMargin * share.value));
+}
+
+void add_cause_shares(const std::vector<CauseShare>& shares, DesignScore& score) {
+  std::map<std::string, double> sums;
+  for (const CauseShare& share : shares) {
+    for (const Cause& cause : share.causes) sums[cause.subject] += share.share.value;
+  }
+  for (const auto& [name, sum] : sums)
+    score.share_by_cause[name] = std::max(score.share_by_cause[name], sum);
+}
+
+Campaign scoring_campaign(const CompiledDesign& design, ScoreEffort effort) {
+  Campaign campaign = design.campaign;
+  const double events_per_run = design.system->model->expected_events_per_s() * campaign.horizon_s;
+  const double runs = std::min(kScoredYears * kYear_s / std::max(campaign.horizon_s, kYear_s),
+                               kMaxScoredFailuresAndRepairs / events_per_run);
+  campaign.runs = kRunsPerBlock * static_cast<std::uint64_t>(std::ceil(runs / kRunsPerBlock));
+  if (effort == ScoreEffort::first_look) {
+    campaign.runs = static_cast<std::uint64_t>(std::clamp<double>(
+        kFailuresAndRepairsOfFirstLook / events_per_run, kMinRunsOfFirstLook, kRunsPerBlock));
+  }
+  if (effort != ScoreEffort::rare_events) campaign.sampling = Sampling::fixed_run_count;
+  campaign.rare_event_blocks = kScoredRareEventBlocks;
+  campaign.precision.reset();
+  campaign.confidence = kScoreConfidence;
+  campaign.threads = 1;
+  return campaign;
+}
+
+}  // namespace
+
+std::optional<DesignScore> score_design(LoadedStudy problem,
+                                        std::shared_ptr<const LoadResult> design,
+                                        ScoreEffort effort, const std::atomic<bool>& interrupted) {
+  problem.study->designs = {{{}, std::move(design)}};
+  DesignCache cache(problem);
+  std::shared_ptr<const CompiledDesign> compiled;
+  try {
+    cache.configure_for_design_selection();
+    compiled = cache.get(0);
+  } catch (const InvalidDesignError&) {
+    return std::nullopt;
+  }
+  const System& system = *compiled->system;
+  Campaign campaign = scoring_campaign(*compiled, effort);
+  campaign.interrupted = &interrupted;
+  const CampaignOutcome outcome = run_campaign(system, campaign, {}, compiled->topology.get());
+  if (interrupted) return std::nullopt;
+  const Estimates estimates = estimate(
+      system, campaign, outcome,
+      effort == ScoreEffort::first_look ? EstimateDetail::means : EstimateDetail::with_causes);
+  DesignScore score{.effort = effort,
+                    .fixed_cost = fixed_cost_per_year(system),
+                    .cost = estimates.costs ? estimates.costs->total : Estimate{0.0, 0.0, 0.0},
+                    .violation = {0.0, 0.0, 0.0},
+                    .cpu_s = estimated_cpu_s(system, outcome) +
+                             (outcome.branch_plan ? kCpuToPlanRareEvents_s : 0.0)};
+  const PlanSettings& settings = problem.study->plan_settings;
+  const double lifetime_years = compiled->topology->costs.asset_lifetime_s / kYear_s;
+  for (const ObjectiveResult& o :
+       evaluate_objectives(settings, *compiled, outcome.summary, estimates))
+    add_violation(share_of_limit(o, lifetime_years), score.violation);
+  const auto slo = std::ranges::find(settings.bounds, "unavailability", &MeasureBound::measure);
+  for (std::size_t s = 0; s < estimates.services.size(); ++s) {
+    const ServiceEstimates& service = estimates.services[s];
+    if (service.parent_service_index) continue;
+    score.unavailability = std::max(score.unavailability, service.unavailability.value);
+    std::vector<CauseShare> sets = service.downtime_by_cut_set;
+    append(sets, service.minor_shares.downtime_by_cut_set);
+    add_cause_shares(sets, score);
+    add_cause_shares(service.failed_requests_by_cause, score);
+    const std::optional<Estimate> failed = failed_request_share(service);
+    if (failed && slo != settings.bounds.end() &&
+        system.services[s].failed_requests_count_against_slo) {
+      const double limit = slo->for_service(service.name).limit;
+      add_violation(map_increasing(*failed, [&](double x) { return x / limit; }), score.violation);
+    }
+  }
+  return score;
+}
+
+}  // namespace nines

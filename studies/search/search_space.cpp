@@ -1,0 +1,138 @@
+#include "studies/search/search_space.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "topologies/editing/changes/differences.hpp"
+
+namespace nines {
+
+SearchSpace::SearchSpace(const LoadResult& file, std::optional<std::vector<DesignOption>> options)
+    : generator_(file), options_(std::move(options)) {
+  for (const DesignOption& option : this->options())
+    check_design_option(generator_.today(), option);
+}
+
+const DesignOption* SearchSpace::find_option(DesignOption::Kind kind,
+                                             const std::string& name) const {
+  if (!options_) return nullptr;
+  const auto found = std::ranges::find_if(
+      *options_, [&](const DesignOption& o) { return o.kind == kind && o.name == name; });
+  return found == options_->end() ? nullptr : &*found;
+}
+
+bool SearchSpace::may_resize(const Tier& tier) const {
+  const DesignOption* const size = find_option(DesignOption::Kind::group_size, tier.name);
+  if (size != nullptr && !size->values_text.empty()) return true;
+  return tier.is_resizable && (!options_ || tier.group == nullptr || size != nullptr);
+}
+
+/// Adds the lag and the price of a change of replication. Returns false if a change is ruled out.
+bool SearchSpace::adapt_to_options(ChangeSteps& steps) const {
+  const ChangeStep first = steps.front();
+  if (first.kind != ChangeStep::Kind::set_mode) return true;
+  const DesignOption* const option = find_option(DesignOption::Kind::replication, first.target);
+  if (option != nullptr) {
+    const bool is_synchronous = first.value == "synchronous";
+    if (const auto [path, price] = extra_price_of(*option); !price.empty())
+      steps.push_back({ChangeStep::Kind::set_value, path, is_synchronous ? price : ""});
+    if (!is_synchronous && !option->values_text.empty()) {
+      steps.push_back({ChangeStep::Kind::set_value, option->key_path + ".replication.lag",
+                       yaml_scalar(option->values_text, true)});
+    }
+  }
+  return values_data_ && (!options_ || option != nullptr);
+}
+
+void SearchSpace::add_option_moves(const SearchedDesign& design,
+                                   std::vector<SearchMove>& moves) const {
+  for (const DesignOption& option : options()) {
+    SearchMove move{{{ChangeStep::Kind::give_up, option.key_path}}, "", design.option_values};
+    if (option.kind == DesignOption::Kind::optional_part &&
+        move.option_values.emplace(option.key_path, "without").second)
+      moves.push_back(move);
+    if (option.kind != DesignOption::Kind::input) continue;
+    const std::string own = input_of(*generator_.today().topology, option).text_as_written;
+    for (const std::string& value : split_option_values(option)) {
+      move.steps = {{ChangeStep::Kind::set_value, option.key_path, yaml_scalar(value, true)}};
+      if (const auto [path, price] = extra_price_of(option); !price.empty())
+        move.steps.push_back({ChangeStep::Kind::set_value, path, value == own ? "" : price});
+      move.option_values[option.key_path] = value;
+      if (value == own) move.option_values.erase(option.key_path);
+      moves.push_back(move);
+    }
+  }
+}
+
+std::vector<SearchMove> SearchSpace::small_moves(const SearchedDesign& design) const {
+  const Topology& topology = *design.loaded->topology;
+  std::vector<SearchMove> moves;
+  for (Tier tier : find_tiers(topology)) {
+    tier.is_resizable = may_resize(tier);
+    std::vector<ChangeSteps> changes = generator_.changes_of(topology, tier);
+    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, tier.name);
+    if (sizes != nullptr && !sizes->values_text.empty()) {
+      for (const std::string& size : split_option_values(*sizes))
+        changes.push_back(generator_.resize(topology, tier, std::stoul(size)));
+    }
+    for (ChangeSteps& steps : changes) {
+      if (steps.empty() || !adapt_to_options(steps)) continue;
+      moves.push_back({steps, tier.name, design.option_values});
+      // A synchronous pair needs both members, so the mode pays only together with a third.
+      if (steps.front().value != "synchronous" || tier.members.size() != 2 || !tier.is_resizable)
+        continue;
+      for (const std::string& domain : generator_.domains_for(topology, tier)) {
+        moves.push_back({{{ChangeStep::Kind::add, tier.members.back()->name, domain}},
+                         tier.name,
+                         design.option_values});
+        append(moves.back().steps, steps);
+      }
+    }
+  }
+  add_option_moves(design, moves);
+  return moves;
+}
+
+std::vector<SearchMove> SearchSpace::large_moves(const SearchedDesign& design) const {
+  constexpr std::size_t kMaxFixes = 12;
+  std::vector<SearchMove> moves;
+  for (const auto& [name, reason] : structural_spofs(*design.loaded->topology)) {
+    if (moves.size() < kMaxFixes)
+      moves.push_back({generator_.smallest_fix(*design.loaded, name), "", design.option_values});
+  }
+  // A copy of a domain is a site or rack that the file does not offer.
+  std::erase_if(moves, [](const SearchMove& move) {
+    return move.steps.empty() || move.steps.front().target.starts_with("domain:");
+  });
+  for (ChangeSteps& steps : generator_.layouts(*design.loaded->topology))
+    moves.push_back({std::move(steps), "", design.option_values});
+  return moves;
+}
+
+bool SearchSpace::allows(const SearchedDesign& design) const {
+  const std::vector<Tier> tiers = find_tiers(*design.loaded->topology);
+  const bool lacks_part = std::ranges::any_of(design.option_values,
+                                              [](const auto& o) { return o.second == "without"; });
+  return std::ranges::all_of(find_tiers(*generator_.today().topology), [&](const Tier& old) {
+    const auto tier = std::ranges::find(tiers, old.name, &Tier::name);
+    if (tier == tiers.end() || old.group == nullptr) return true;
+    if (!values_data_ && !lacks_part &&
+        tier->group->backup_keepers.size() < old.group->backup_keepers.size())
+      return false;
+    const std::size_t size = tier->members.size();
+    if (size == old.members.size() || (lacks_part && size < old.members.size())) return true;
+    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, old.name);
+    return may_resize(old) && (sizes == nullptr || sizes->values_text.empty() ||
+                               contains(split_option_values(*sizes), std::to_string(size)));
+  });
+}
+
+std::string SearchSpace::fingerprint(const Topology& design, const SearchMove& move) const {
+  std::string text = generator_.fingerprint(design, move.steps);
+  for (const auto& [path, value] : move.option_values) text += fmt::format("\n{}={}", path, value);
+  return text;
+}
+
+}  // namespace nines

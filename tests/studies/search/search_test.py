@@ -1,0 +1,180 @@
+#!/usr/bin/python3
+"""Tests `nines plan` and `nines review` on topologies. Usage: search_test.py PROGRAM [TEST…]"""
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import yaml
+
+from problems import YEAR_H, Problem
+
+PROGRAM = os.path.abspath(sys.argv.pop(1))
+IS_LONG = "NINES_LONG" in os.environ
+EXAMPLES_WITH_SPOF = """one-server san-hidden-spof aws-managed-services backup-3-2-1
+backup-never-tried backup-on-site backup-tried checkout expired-certificate haproxy-backup-database
+kubernetes-stateful-set l4-switch-pair memcached nginx-passive order-queue rabbitmq-pause-minority
+raid-1 raid-5 raid-6 rds-multi-az redis-min-replicas security-incidents spanning-tree spof-moved
+three-replicas-across-zones two-racks-shared-power two-regions two-sites-asynchronous
+two-sites-synchronous ups-and-generator vsphere-ha zfs-raidz2""".split()
+
+RACKS = """nines: 1
+types:
+  server: {cost: {buy: 5000 USD, owned: 2}, failures: {crash: {mttf: 1y, mttr: 4h}}}
+domains:
+  rack-[1..2]: {cost: {run: 100 USD/y}, failures: {power: {mttf: 2y, mttr: 8h}}}
+components:
+  users: {kind: client}
+  switch-1: {kind: switch, domain: rack-1, failures: {crash: {mttf: 9y, mttr: 1h}}}
+  switch-2: {kind: switch, domain: rack-2, failures: {crash: {mttf: 9y, mttr: 1h}}}
+  web-[1..2]: {kind: node, type: server, domain: rack-1}  # bought last year
+links:
+  uplink: {between: [users, switch-*]}
+  cable: {between: [switch-1, web-*]}
+groups:
+  web: {policy: active_active, members: web-*, min_healthy: 2, detection: perfect}
+services:
+  shop: {from: users, through: web}
+objectives: {availability: 99.99 %}
+"""
+
+DATABASE = """nines: 1
+types:
+  server:
+    cost: {run: 1000 USD/y}
+    failures: {crash: {mttf: 100d, mttr: 10h}}
+domains:
+  dc-[1..2]: {cost: {run: 100 USD/y}, failures: {power: {mttf: 2y, mttr: 8h}}}
+components:
+  users: {kind: client}
+  db-1: {kind: node, type: server, domain: dc-1}
+  db-2: {kind: node, type: server, domain: dc-2}
+groups:
+  db: {policy: primary_replica, members: db-*, detection: perfect, failover: 5s,
+       replication: {lag: 1s}}
+services:
+  shop: {from: users, through: db, workload: {writes: 1/s}}
+objectives: {availability: 99.9 %}
+"""
+
+
+def with_type(text, entry):
+    return text.replace("domains:", f"  {entry}\ndomains:")
+
+
+class CommandTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def nines(self, *arguments):
+        done = subprocess.run([PROGRAM, *arguments, "--json"], cwd=self.folder, text=True,
+                              capture_output=True)
+        self.assertIn(done.returncode, (0, 1), done.stderr)
+        return json.loads(done.stdout)
+
+    def plan(self, text, *options):
+        (self.folder / "shop.yaml").write_text(text)
+        return self.nines("plan", "shop.yaml", *options)
+
+    def steps(self, text):
+        result = self.plan(text)
+        return "; ".join(result["search"]["steps"][result["chosen"] - 1])
+
+
+class Plan(CommandTest):
+    def test_new_members_are_paid_for_and_linked_in_their_own_rack(self):
+        result = self.plan(RACKS)
+        self.assertEqual(result["spofs"], [])
+        self.assertEqual(result["designs"][result["chosen"] - 1]["lifetime_costs"]["buy"], 10000)
+        self.assertIn("# bought last year", (self.folder / "shop-chosen.yaml").read_text())
+
+    def test_threads_change_nothing_and_no_file_is_overwritten(self):
+        (self.folder / "shop-chosen.yaml").write_text("mine")
+        self.assertEqual(self.plan(RACKS, "--threads=1"), self.plan(RACKS, "--threads=7"))
+        self.assertEqual((self.folder / "shop-chosen.yaml").read_text(), "mine")
+
+    def test_a_part_without_a_price_is_named_and_not_bought(self):
+        result = self.plan(RACKS.replace("cost: {buy: 5000 USD, owned: 2}, ", ""))
+        self.assertIsNone(result["chosen"])
+        self.assertIn("web-3", result["search"]["unpriced"])
+
+    def test_the_cheapest_design_without_a_spof_is_shown_too(self):
+        result = self.plan(DATABASE.replace("99.9 %", "99 %"))
+        self.assertEqual(len(result["spofs"]), 2)
+        self.assertEqual(result["search"]["cheapest_without_spof"], 1)
+
+    def test_a_listed_type_replaces_the_one_that_it_is_like(self):
+        self.assertIn("use cheap for", self.steps(
+            with_type(DATABASE, "cheap: {like: server, cost: {run: 700 USD/y}}")))
+
+    def test_a_witness_in_an_empty_site_is_cheaper_than_a_third_member(self):
+        text = with_type(DATABASE, "witness: {like: server, cost: {run: 50 USD/y}}")
+        text = text.replace("[1..2]", "[1..3]").replace("perfect", "heartbeat, quorum: true")
+        self.assertIn("the witness of db", self.steps(text.replace("99.9 %", "99.99 %")))
+
+    def test_a_backup_is_bought_if_lost_writes_cost_more(self):
+        text = with_type(DATABASE, "backup: {cost: {run: 50 USD/y}}")
+        text = text.replace("mttr: 10h", "mttr: 10h, destroys_data: true")
+        self.assertIn("back up db", self.steps(text + "costs: {lost_write: 0.01 USD}\n"))
+
+    def test_the_choice_changes_where_the_closed_form_says(self):
+        # One site is down 8 h in `mttf`, and the pair 0.002 %. They make 0.07 % at 1.34 years.
+        doubts = self.plan(DATABASE.replace("99.9 %", "99.93 %"), "--sensitivity")["doubts"]
+        threshold, = [d["changes_at"] for d in doubts
+                      if d["path"].endswith("power.mttf") and "changes_at" in d]
+        self.assertAlmostEqual(float(threshold.rstrip("y")), 1.34, delta=0.1)
+
+    def test_a_count_factor_spreads_a_group_over_its_domains(self):
+        (self.folder / "base.yaml").write_text(DATABASE)
+        self.plan("nines-study: 1\ntopology: base.yaml\nfactors: {n: {count: db, values: [4]}}\n",
+                  "--output=four.yaml")
+        components = yaml.safe_load((self.folder / "four.yaml").read_text())["components"]
+        self.assertEqual([str(components).count(site) for site in ("dc-1", "dc-2")], [2, 2])
+
+
+class Optimum(CommandTest):
+    def test_the_search_finds_what_enumeration_does(self):
+        ratios = []
+        for seed in range(40 if IS_LONG else 3):
+            problem = Problem(seed)
+            self.assertIsNotNone(self.plan(problem.yaml(), "--output=best.yaml")["chosen"], seed)
+            members = yaml.safe_load((self.folder / "best.yaml").read_text())["components"]
+            places = [(m.get("type"), m.get("domain")) for m in members.values()]
+            cost, unavailability = problem.solve(
+                [[places.count((tier, f"dc-{s + 1}")) for s in range(len(problem.sites))]
+                 for tier in "abc"])
+            ratios.append(cost / problem.least_cost())
+            print(f"{seed}: {ratios[-1]:.4f} of the least cost, "
+                  f"{unavailability / problem.limit:.2f} of the limit", flush=True)
+            self.assertLessEqual(unavailability, 1.05 * problem.limit)
+        self.assertLessEqual(max(ratios), 1.05)
+        self.assertLessEqual(sum(ratio > 1.0001 for ratio in ratios), len(ratios) // 20)
+
+
+class Review(CommandTest):
+    def failed_s(self, example, service, *options):
+        """Returns the limits of the share of failed requests times a year."""
+        result = self.nines("run", example, "--seed=7", *options)["services"][service]
+        served = result.get("request_availability") or result["availability"]
+        return [(1 - served[limit]) * YEAR_H * 3600 for limit in ("high", "low")]
+
+    def test_the_first_advice_saves_what_it_says(self):
+        for example in EXAMPLES_WITH_SPOF[:None if IS_LONG else 2]:
+            with self.subTest(example):
+                advice = self.nines("review", example)["changes"][0]
+                self.assertEqual(advice["verdict"], "advised")
+                said = advice["saves_per_year_s"][advice["entry"]]
+                before = self.failed_s(example, advice["entry"])
+                after = self.failed_s(example, advice["entry"], *shlex.split(advice["write"]))
+                low, high = before[0] - after[1], before[1] - after[0]
+                print(f"{example}: {advice['title']}: said {said['low']:.0f} to "
+                      f"{said['high']:.0f} s, saved {low:.0f} to {high:.0f} s", flush=True)
+                self.assertTrue(low <= said["high"] and said["low"] <= high)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,250 @@
+// Applies the steps of a change to the text of a design, and prices the result.
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "topologies/editing/changes/generator.hpp"
+#include "topologies/editing/changes/relocate.hpp"
+#include "topologies/editing/document_paths.hpp"
+#include "topologies/editing/range_edits.hpp"
+#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/text/redundancy.hpp"
+#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/editing/what_if.hpp"
+
+namespace nines {
+namespace {
+
+LoadResult reloaded(const LoadResult& design, const EditableYamlText& edit) {
+  return load_topology(design.source.path(), edit.text(), design.data_files);
+}
+
+bool is_already_owned(const TopologyComponent* component) {
+  return component != nullptr && component->spec->cost && component->spec->cost->owned;
+}
+
+bool holds_tier(const Topology& topology, const std::string& domain) {
+  return std::ranges::any_of(find_tiers(topology), [&](const Tier& tier) {
+    return std::ranges::any_of(tier.members,
+                               [&](auto* m) { return is_within(topology, *m, domain); });
+  });
+}
+
+}  // namespace
+
+class ChangeGenerator::Editor {
+ public:
+  Editor(const ChangeGenerator& generator, const LoadResult& design)
+      : generator_(generator), design_(design), edit_(design.source.text()) {}
+
+  bool apply(const ChangeStep& step) {
+    const auto& [kind, target, value] = step;
+    switch (kind) {
+      case ChangeStep::Kind::add:
+        return place(add_one_more(edit_, target, design_.data_files), value);
+      case ChangeStep::Kind::remove:
+        return remove_member(target);
+      case ChangeStep::Kind::move:
+        return place(target, value);
+      case ChangeStep::Kind::set_type:
+        return set_key(target, {"type"}, yaml_scalar(value, true));
+      case ChangeStep::Kind::set_mode: {
+        const LoadResult before = reloaded(design_, edit_);
+        return before.topology && adopt(with_replication_mode(before, target, value));
+      }
+      case ChangeStep::Kind::add_witness:
+        return add_witness(target, value);
+      case ChangeStep::Kind::add_backup:
+        return add_backup(target);
+      case ChangeStep::Kind::duplicate:
+        return !make_redundant(edit_, target, design_.data_files).empty();
+      case ChangeStep::Kind::give_up:
+        return give_up(target);
+      case ChangeStep::Kind::set_value:
+        break;
+    }
+    const KeyPathMatches found =
+        find_document_paths(edit_.root(), target, UndeclaredNamePolicy::allow);
+    return !found.paths.empty() && std::ranges::all_of(found.paths, [&](const DocumentPath& path) {
+      if (step.value.empty()) return edit_.find(path.keys) == nullptr || edit_.erase(path.keys);
+      return set_uncited_value(edit_, path.keys, step.value);
+    });
+  }
+
+  LoadResult finish() {
+    LoadResult changed = without_empty_domains(reloaded(design_, edit_));
+    if (!adopt(changed)) return changed;
+    for (const TopologyComponent& component : changed.topology->components) {
+      if (!restore_ownership(component)) return {design_.source};
+    }
+    // A domain that all tiers have left needs its switches and power no more.
+    for (const auto& [name, domain] : generator_.domains_) {
+      if (find_component(*changed.topology, "domain:" + name) != nullptr &&
+          !holds_tier(*changed.topology, name) && holds_tier(*design_.topology, name))
+        give_up("domains." + name);
+    }
+    return edit_.text() == changed.source.text() ? changed : reloaded(design_, edit_);
+  }
+
+ private:
+  bool adopt(const LoadResult& changed) {
+    if (changed.topology && changed.source.text() != edit_.text())
+      edit_ = EditableYamlText(changed.source.text());
+    return changed.topology != nullptr;
+  }
+  bool set_key(const std::string& name, const KeyPath& keys, const std::string& value) {
+    if (!split_from_name_range(edit_, name)) return false;
+    KeyPath path{locate_entry(edit_.root(), name)->section, strip_domain_prefix(name)};
+    append(path, keys);
+    return edit_.set(path, value);
+  }
+  bool declare(const std::string& domain) {
+    if (locate_entry(edit_.root(), "domain:" + domain)) return true;
+    const auto known = generator_.domains_.find(domain);
+    return known != generator_.domains_.end() &&
+           std::ranges::all_of(known->second.parents, [&](const auto& p) { return declare(p); }) &&
+           edit_.set({"domains", domain}, known->second.yaml);
+  }
+  bool place(const std::string& name, const std::string& domain) {
+    return !name.empty() &&
+           (domain.empty() || (declare(domain) && relocate_component(edit_, name, domain)));
+  }
+
+  /// Removal also drops the references to a member. If one of them mattered, or if a member never
+  /// fails, the smaller design would look better than it is.
+  bool remove_member(const std::string& name) {
+    const Topology topology = parse_topology(edit_);
+    const TopologyComponent* const member = find_component(topology, name);
+    return member != nullptr && !is_irreplaceable(topology, *member) &&
+           !(member->failure_modes().empty() && member->candidate_hosts.empty()) &&
+           remove_elements(edit_, {name});
+  }
+
+  /// Changes nothing on failure.
+  bool give_up(const std::string& key_path) {
+    const LoadResult before = reloaded(design_, edit_);
+    const std::size_t name_begin = key_path.find('.') + 1;
+    WhatIf removal;
+    for (const std::string& name : members_of(key_path.substr(name_begin)))
+      removal.removals.push_back(key_path.substr(0, name_begin) + name);
+    const LoadResult after = apply_what_if(before, removal).loaded;
+    if (!before.topology || !after.topology ||
+        after.topology->services.size() != before.topology->services.size())
+      return false;
+    EditableYamlText trial = edit_;
+    const std::vector<DesignChange> removed = diff_designs(*before.topology, *after.topology);
+    return !removed.empty() && remove_elements(trial, removed.front().element_names) &&
+           adopt(without_empty_domains(reloaded(design_, trial)));
+  }
+
+  /// The witness is of the type `witness` if the file has one, and otherwise like a member.
+  bool add_witness(const std::string& group, const std::string& domain) {
+    const std::vector<std::string> members = members_by_group(parse_topology(edit_))[group];
+    const std::string name = unused_name(edit_.root(), "witness");
+    const std::string clone = members.empty() ? "" : clone_element(edit_, members.back());
+    if (!place(clone, domain) || !move_to_group(edit_, clone, "") ||
+        !rename_element(edit_, clone, name))
+      return false;
+    if (edit_.find({"types", "witness"}) != nullptr) {
+      for (const char* const key : {"cost", "failures", "part"})
+        edit_.erase({"components", name, key});
+      if (!set_key(name, {"type"}, "witness")) return false;
+    }
+    return edit_.set({"groups", group, "witness"}, name);
+  }
+
+  /// The backup is kept by a component of the type `backup`. Without that type, it has no price.
+  bool add_backup(const std::string& group) {
+    std::string keeper;
+    if (edit_.find({"types", "backup"}) != nullptr) {
+      const std::string name = unused_name(edit_.root(), "off-site");
+      if (!edit_.set({"components", name}, "{kind: node, type: backup}")) return false;
+      keeper = ", by: " + name;
+    }
+    return edit_.set({"groups", group, "backups", "off-site"},
+                     fmt::format("{{every: 1d, restore: 8h{}, source: round}}", keeper));
+  }
+
+  /// Only today's components are owned and aged. A clone inherits both, and `owned` counts within
+  /// a name range, which an edit may have split.
+  bool restore_ownership(const TopologyComponent& component) {
+    const TopologyComponent* old = find_component(*generator_.today_.topology, component.name);
+    if (old != nullptr && old->spec->type.text != component.spec->type.text) old = nullptr;
+    if (old == nullptr && component.spec->age_s.value_or(0.0) > 0 &&
+        !set_key(component.name, {"age"}, "0y"))
+      return false;
+    return is_already_owned(old) == is_already_owned(&component) ||
+           set_key(component.name, {"cost", "owned"}, is_already_owned(old) ? "1" : "0");
+  }
+
+  const ChangeGenerator& generator_;
+  const LoadResult& design_;
+  EditableYamlText edit_;
+};
+
+LoadResult ChangeGenerator::apply(const LoadResult& design, const ChangeSteps& steps) const {
+  Editor editor(*this, design);
+  for (const ChangeStep& step : steps) {
+    if (!editor.apply(step)) return {design.source};
+  }
+  return editor.finish();
+}
+
+LoadResult without_empty_domains(LoadResult file) {
+  while (!file.topology && file.partial_topology &&
+         std::ranges::all_of(file.errors, &Diagnostic::is_unused_entry)) {
+    const Topology& topology = *file.partial_topology;
+    const auto members = topology.members_by_domain();
+    const std::set<ComponentOrGroupRef> needed = topology.depended_on_components_and_groups();
+    std::vector<std::string> empty;
+    for (std::size_t d = 0; d < topology.components.size(); ++d) {
+      if (topology.components[d].has_network_role(NetworkRole::domain) && !members.contains(d) &&
+          !needed.contains({false, d}))
+        empty.push_back(topology.components[d].name);
+    }
+    EditableYamlText edit(file.source.text());
+    if (empty.size() < file.errors.size() || !remove_elements(edit, empty)) break;
+    file = reloaded(file, edit);
+  }
+  return file;
+}
+
+ChangePrice price_difference(const Topology& from, const Topology& to) {
+  ChangePrice price;
+  std::multiset<std::string> unpriced_before;
+  const auto add = [&](const Topology& topology, const TopologyComponent& c, double sign) {
+    price.per_year += sign * (is_already_owned(&c) ? kYear_s * c.spec->cost->run_per_s.value_or(0.0)
+                                                   : yearly_price(topology, c).value_or(0.0));
+  };
+  for (const TopologyComponent& component : from.components) {
+    add(from, component, -1.0);
+    if (!yearly_price(from, component)) unpriced_before.insert(hardware_model(component));
+  }
+  std::vector<std::string> links;
+  bool has_new_node = false;
+  for (const TopologyComponent& component : to.components) {
+    add(to, component, 1.0);
+    has_new_node =
+        has_new_node || (component.is_network_node() && !find_component(from, component.name));
+    if (yearly_price(to, component) || component.has_network_role(NetworkRole::stream) ||
+        unpriced_before.extract(hardware_model(component)))
+      continue;
+    (component.has_network_role(NetworkRole::link) ? links : price.unpriced)
+        .push_back(component.declared_name());
+  }
+  if (!has_new_node) append(price.unpriced, links);  // a server's price includes its cables
+  for (const TopologyGroup& group : to.groups) {
+    const auto old = std::ranges::find(from.groups, group.name, &TopologyGroup::name);
+    if (old != from.groups.end() && group.backup_keepers.size() > old->backup_keepers.size() &&
+        !group.backup_keepers.back())
+      add_unique(price.unpriced, std::string("types.backup"));
+  }
+  return price;
+}
+
+}  // namespace nines

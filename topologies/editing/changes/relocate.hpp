@@ -1,0 +1,12 @@
+// Moves a component to another failure domain, with the links, power and hosts of its new place.
+#pragma once
+
+#include "topologies/editing/text/document_edit.hpp"
+
+namespace nines {
+
+/// Replaces each switch, dependency and host of `name` with its counterpart in `domain`. One that
+/// has no counterpart there is kept, so the component still depends on its old place.
+bool relocate_component(EditableYamlText& edit, const std::string& name, const std::string& domain);
+
+}  // namespace nines
