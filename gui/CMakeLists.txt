@@ -16,7 +16,7 @@ target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 # Headers are listed for the sake of moc.
 file(GLOB sources CONFIGURE_DEPENDS canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
-  results/*.?pp review/*.?pp start/*.?pp window/*.?pp work/*.?pp)
+  results/*.?pp review/*.?pp start/*.?pp studies/*.?pp window/*.?pp work/*.?pp)
 list(FILTER sources EXCLUDE REGEX "/style/(theme|formatting)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} charts/painted_plot.cpp icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)

@@ -224,7 +224,8 @@ add_dependencies(cli_tests nines)
 if(NINES_GUI)
   nines_test(report_tests LABEL reports TESTS gui/charts/report)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
-  target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
+  target_link_libraries(nines_driver PUBLIC nines_gui nines_quick nines_test_paths Qt6::Test
+    GTest::gtest)
   # The window for the scripts of snapshots/generated_inputs.py.
   add_executable(nines_driven gui/driver_main.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)

@@ -84,7 +84,8 @@ void CanvasView::paint_syntax_error_notice(QPainter& painter) const {
 }
 
 /// On an empty canvas, paints dashed placeholders for a client and a server.
-void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
+void CanvasView::drawForeground(QPainter* painter, const QRectF& exposed) {
+  DiagramView::drawForeground(painter, exposed);
   if (!scene_.component_items().empty() || !scene_.area_items().empty()) return;
   if (!document_.is_valid_yaml()) return paint_syntax_error_notice(*painter);
   const Theme& theme = scene_.theme();

@@ -72,6 +72,7 @@ class BarsAndMarkersItem final : public QGraphicsObject {
   void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override {
     painter->save();
     painter->setClipRect(chart_.plotArea().adjusted(-1, -1, 1, 1));
+    for (const report::HeatCell& cell : data_.cells) paint_cell(*painter, cell);
     for (const BarSeries& bars : data_.bar_series) paint_bars(*painter, bars);
     for (const ReferenceLine& line : data_.reference_lines) paint_reference_line(*painter, line);
     for (const DotAndWhiskerSeries& dots : data_.dot_series) paint_dots(*painter, dots);
@@ -83,6 +84,27 @@ class BarsAndMarkersItem final : public QGraphicsObject {
     return chart_.mapToPosition(
         {to_linear_or_log_coordinate(data_.x, x), to_linear_or_log_coordinate(data_.y, y)},
         coordinate_mapping_series_);
+  }
+
+  void paint_cell(QPainter& painter, const report::HeatCell& cell) const {
+    const QRectF box =
+        QRectF(to_pixel(cell.x - 0.5, cell.y - 0.5), to_pixel(cell.x + 0.5, cell.y + 0.5))
+            .normalized();
+    const std::size_t step = cell.heat < 0.5 ? 1 : 2;
+    const auto mixed = [&](float (QColor::*channel)() const) {
+      return std::lerp((theme_.heat_scale[step].*channel)(),
+                       (theme_.heat_scale[step + 1].*channel)(),
+                       static_cast<float>(2 * cell.heat + 1 - static_cast<double>(step)));
+    };
+    const QColor fill =
+        QColor::fromRgbF(mixed(&QColor::redF), mixed(&QColor::greenF), mixed(&QColor::blueF));
+    painter.fillRect(box.adjusted(0.5, 0.5, -0.5, -0.5), fill);
+    const QString label = to_qstring(cell.label);
+    if (box.height() < painter.fontMetrics().height() ||
+        box.width() < painter.fontMetrics().horizontalAdvance(label))
+      return;
+    painter.setPen(qGray(fill.rgb()) < 125 ? Qt::white : Qt::black);
+    painter.drawText(box, Qt::AlignCenter, label);
   }
 
   void paint_bars(QPainter& painter, const BarSeries& bars) const {
@@ -209,7 +231,9 @@ QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& th
                   to_linear_or_log_coordinate(axis, tick));
     }
   } else {
-    for (std::size_t i = 0; i < axis.categories.size(); ++i) {
+    // Qt Charts would cut crowded labels down to "...".
+    const std::size_t step = axis.categories.size() > 30 ? (axis.categories.size() + 9) / 10 : 1;
+    for (std::size_t i = 0; i < axis.categories.size(); i += step) {
       QString label = to_qstring(axis.categories[i]);
       // Elide the middle, because labels often differ only at the end.
       if (label.size() > 44) label = label.left(21) + QChar(0x2026) + label.right(22);
@@ -372,6 +396,11 @@ ChartView::ChartView(QWidget* parent) : QChartView(parent) {
 void ChartView::show_chart(const Chart& chart) {
   data_ = chart;
   rebuild();
+}
+
+QPoint ChartView::pixel_of(double x, double y) const {
+  return mapFromScene(chart()->mapToScene(chart()->mapToPosition(
+      {to_linear_or_log_coordinate(data_.x, x), to_linear_or_log_coordinate(data_.y, y)})));
 }
 
 void ChartView::rebuild() {

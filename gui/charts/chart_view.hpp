@@ -19,6 +19,8 @@ class ChartView final : public QChartView {
   explicit ChartView(QWidget* parent = nullptr);
   void show_chart(const Chart& chart);
   const Chart& chart_data() const { return data_; }
+  /// Returns where a point of the data lies in the viewport.
+  QPoint pixel_of(double x, double y) const;
 
  protected:
   void changeEvent(QEvent* event) override;

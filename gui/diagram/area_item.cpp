@@ -172,26 +172,30 @@ void GroupOrDomainItem::paint_title(QPainter& painter, const QColor& color) cons
   };
   while (font.pixelSize() > 14 && text_width(font, labels_.title) > box.width())
     font.setPixelSize(font.pixelSize() - 1);
-  QFont note_font =
-      font_readable_at_zoom(FontSize::caption, FontWeight::normal, zoom, title_on_left ? 17 : 14);
-  const QString& note =
-      kind_ == Kind::domain && !mark_.caption.isEmpty() ? mark_.caption : labels_.note;
+  const bool shows_caption =
+      (kind_ == Kind::domain || has_filled_title()) && !mark_.caption.isEmpty();
+  QFont note_font = shows_caption ? font
+                                  : font_readable_at_zoom(FontSize::caption, FontWeight::normal,
+                                                          zoom, title_on_left ? 17 : 14);
+  const QString& note = shows_caption ? mark_.caption : labels_.note;
   const double note_width =
       box.width() - (title_on_left ? 0.0 : text_width(font, labels_.title) + 16);
   while (note_font.pixelSize() > 12 && text_width(note_font, note) > note_width)
     note_font.setPixelSize(note_font.pixelSize() - 1);
   const bool has_note =
-      zoom >= kMinZoomForDetails && !note.isEmpty() && text_width(note_font, note) <= note_width;
+      (zoom >= kMinZoomForDetails || shows_caption || title_width_ == box_.width()) &&
+      !note.isEmpty() && text_width(note_font, note) <= note_width;
   painter.setPen(color);
   painter.setFont(font);
   paint_elided_text(painter,
                     box.translated(0, title_on_left && has_note ? -0.4 * font.pixelSize() - 3 : 0),
                     labels_.title);
   if (!has_note) return;
-  painter.setPen(theme_->muted_text);
+  painter.setPen(has_filled_title() ? color : theme_->muted_text);
   painter.setFont(note_font);
-  title_on_left ? paint_elided_text(painter, box.translated(0, note_font.pixelSize()), note)
-                : paint_elided_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
+  title_on_left
+      ? paint_elided_text(painter, box.translated(0, std::min(note_font.pixelSize(), 14)), note)
+      : paint_elided_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
 }
 
 void GroupOrDomainItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
@@ -208,12 +212,20 @@ void GroupOrDomainItem::paint(QPainter* painter, const QStyleOptionGraphicsItem*
   painter->setPen(has_frame ? QPen(color, is_marked ? 2.5 : 1.0) : QPen(Qt::NoPen));
   painter->setBrush(fill);
   painter->drawPath(outline());
+  if (has_filled_title()) {
+    painter->setBrush(colors.background);
+    const double radius = is_group ? kGroupCornerRadius : kCornerRadius;
+    painter->drawRoundedRect(title_box(), radius, radius);
+  }
   if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box_, *theme_);
   if (painter_zoom(*painter) < kMinZoomForText) return;
   const bool uses_accent_color =
       mark_.style != StatusMark::Style::low_share && (is_marked || color_.isValid());
-  paint_title(*painter, uses_accent_color ? color : is_group ? theme_->text : theme_->muted_text);
-  if (!is_group || mark_.caption.isEmpty()) return;
+  paint_title(*painter, has_filled_title()  ? colors.text
+                        : uses_accent_color ? color
+                        : is_group          ? theme_->text
+                                            : theme_->muted_text);
+  if (!is_group || mark_.caption.isEmpty() || has_filled_title()) return;
   // Show the group's status on its bottom border, clear of the outgoing arrow.
   const double half_width = badge_size(mark_.caption, painter_zoom(*painter)).width() / 2;
   const double x = title_width_ > 0 ? box_.left() + 12 + half_width : box_.center().x();

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 
+#include <QRegularExpression>
+
 #include "engine/base/lists.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/diagram/diagram_state.hpp"
 #include "studies/report/diagram/diagram_text.hpp"
+#include "topologies/layout/relation_routing.hpp"
 
 namespace nines::gui {
 namespace {
@@ -32,11 +35,25 @@ QString describe_redundancy(const TopologyGroup& group) {
 QString component_icon_name(const Topology& topology, std::size_t component) {
   const TopologyComponent& c = topology.components[component];
   if (c.kind == nullptr) return QStringLiteral("problem");
-  const bool stores_data =
-      c.name.starts_with("db") || std::ranges::any_of(topology.groups, [&](const auto& group) {
-        return group.policy != nullptr && group.policy->uses_replication_streams &&
-               contains(group.members, ComponentOrGroupRef{false, component});
+  // No kind says that a component supplies power or stores files, so go by its name.
+  static const QRegularExpression kPower(
+      "^(mains|grid|utility|generator|ups|pdu|psu|power|battery)([^a-z]|$)");
+  static const QRegularExpression kStorage("^(db|(san|nas|disk|storage|tape|backups?)([^a-z]|$))");
+  const auto is_fenced_by_it = [&](const TopologyGroup& group) {
+    return std::ranges::any_of(group.fencing_levels, [&](const auto& levels) {
+      return std::ranges::any_of(levels, [&](const auto& devices) {
+        return contains(devices, ComponentOrGroupRef{false, component});
       });
+    });
+  };
+  if (std::ranges::any_of(topology.groups, is_fenced_by_it)) return QStringLiteral("fence");
+  if (kPower.match(to_qstring(c.name)).hasMatch()) return QStringLiteral("power");
+  const bool stores_data = kStorage.match(to_qstring(c.name)).hasMatch() ||
+                           std::ranges::any_of(topology.groups, [&](const auto& group) {
+                             return group.policy != nullptr &&
+                                    group.policy->uses_replication_streams &&
+                                    contains(group.members, ComponentOrGroupRef{false, component});
+                           });
   return stores_data && c.kind->schema.name == "node" ? QStringLiteral("storage")
                                                       : to_qstring(c.kind->schema.name);
 }
@@ -183,7 +200,8 @@ void Diagram::build_table_layout() {
   for (const TableLayout::Row& row : table_layout_.rows) {
     if (!row.group) continue;
     GroupOrDomainItem* const area = add_group_area(*row.group);
-    area->set_table_layout_geometry(to_qrect(row.box), table_layout_.row_title_width, 0);
+    area->set_table_layout_geometry(to_qrect(row.box),
+                                    row.is_box ? row.box.width : table_layout_.row_title_width, 0);
     if (row.is_collapsible) {
       area->set_collapse_key(to_qstring(row.collapse_key),
                              expanded_row_and_column_keys_.contains(row.collapse_key)
@@ -191,7 +209,7 @@ void Diagram::build_table_layout() {
                                  : Glyph::chevron_right);
     }
     addItem(area);
-    if (row.has_cards) continue;
+    if (row.has_cards || row.is_box) continue;
     const QString label = to_qstring(
         report::describe_row_without_cards(topology(), table_layout_, row, diagram_localiser()));
     const QRectF box = area->box().adjusted(table_layout_.row_title_width, 0, -kSpacing, 0);
@@ -207,6 +225,10 @@ void Diagram::build_table_layout() {
     area->set_table_layout_geometry(to_qrect(nested.box), 0.0, 1);
     addItem(area);
   }
+  add_table_edges();
+}
+
+void Diagram::add_table_edges() {
   for (const TableLayout::Edge& table_edge : table_layout_.edges) {
     auto* edge = new EdgeItem(to_qstring(table_edge.connection.name), table_edge.connection.kind,
                               table_edge.route, theme_);
@@ -215,6 +237,26 @@ void Diagram::build_table_layout() {
   }
   for (const Polyline& route : table_layout_.request_arrows)
     addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
+  for (const TableLayout::RelationArrow& arrow : table_layout_.relation_arrows) {
+    if (arrow.relation.kind == Relation::Kind::calls) {
+      addItem(new EdgeItem({}, EdgeItem::Kind::request, arrow.route, theme_));
+      continue;
+    }
+    add_edge(new EdgeItem(to_qstring("needs:" + topology().name_of(arrow.relation.from)),
+                          EdgeItem::Kind::dependency, arrow.route, theme_));
+    if (arrow.label.width == 0) continue;
+    const QRectF box = to_qrect(arrow.label);
+    const QString label = translate_text(relation_label(arrow.relation.kind), "relation");
+    auto* const item = new CallbackPaintedItem(box, [this, box, label](QPainter& painter) {
+      if (painter_zoom(painter) < kMinZoomForText) return;
+      painter.fillRect(box, theme_->panel_background);
+      painter.setFont(unscaled_font(FontSize::caption));
+      painter.setPen(theme_->text);
+      paint_elided_text(painter, box, label, Qt::AlignHCenter);
+    });
+    item->setZValue(7);
+    addItem(item);
+  }
 }
 
 void Diagram::build_free_layout() {

@@ -61,6 +61,8 @@ class Diagram : public QGraphicsScene {
   void add_labelled_line(const QString& from, const QString& to, const QString& label);
   void clear_marks();
   QRectF content_rect() const;
+  /// Returns the topmost of the items with the most severe mark; an empty box if none is marked.
+  QRectF box_of_worst_mark() const;
   /// Paints the diagram centred in `box`, scaled to fit but by no more than `max_scale`. Omits the
   /// key if it would be too small to read.
   void paint_into(QPainter& painter, const QRectF& box, double max_scale);
@@ -90,6 +92,7 @@ class Diagram : public QGraphicsScene {
   GroupOrDomainItem* add_domain_area(std::size_t domain, const QString& title,
                                      const std::vector<std::size_t>& members);
   void build_table_layout();
+  void add_table_edges();
   void build_free_layout();
   void select_items_by_name(const QStringList& names);
   void add_overlay(CallbackPaintedItem* item, double z);

@@ -6,6 +6,9 @@
 #include <QScrollBar>
 #include <QWheelEvent>
 
+#include "gui/style/formatting.hpp"
+#include "gui/style/searchable_list.hpp"
+
 namespace nines::gui {
 namespace {
 
@@ -46,6 +49,7 @@ void DiagramView::fit_with_min_zoom(double min_zoom) {
   setTransform(QTransform::fromScale(new_zoom, new_zoom));
   if (zoom_differs || new_zoom <= fitting_zoom)
     centerOn(new_zoom <= fitting_zoom ? box.center() : box.topLeft());
+  if (new_zoom > fitting_zoom && !kept_in_view_.isEmpty()) ensureVisible(kept_in_view_);
   Q_EMIT zoom_changed();
 }
 
@@ -86,6 +90,72 @@ void DiagramView::select_and_show(const QString& name) {
   diagram_.select({name});
   const QList<QGraphicsItem*> items = diagram_.selectedItems();
   if (!items.isEmpty()) ensureVisible(items.front(), 60, 60);
+}
+
+void DiagramView::prompt_find() {
+  QStringList names, labels;
+  for (const TopologyGroup& group : diagram_.topology().groups)
+    names << to_qstring(group.declared_name());
+  for (const TopologyComponent& component : diagram_.topology().components) {
+    if (component.is_network_node() || component.has_network_role(NetworkRole::domain))
+      names << to_qstring(component.name);
+  }
+  names.removeDuplicates();
+  for (const QString& name : names) labels << display_name(to_utf8(name));
+  show_searchable_list(*this, tr("Find a component, group or domain"), labels,
+                       [this, names](std::size_t chosen) {
+                         select_and_show(names[static_cast<qsizetype>(chosen)]);
+                         setFocus();
+                       });
+}
+
+void DiagramView::keep_in_view(const QRectF& box) {
+  if (std::exchange(kept_in_view_, box) != box && auto_fit_ && !box.isEmpty()) ensureVisible(box);
+}
+
+std::vector<std::pair<QString, QRect>> DiagramView::pinned_headers() const {
+  std::vector<std::pair<QString, QRect>> headers;
+  const TableLayout& layout = diagram_.table_layout();
+  const QRect view = viewport()->rect();
+  const int height = fontMetrics().height() + 4;
+  const auto pin = [&](const std::string& name, const nines::Box& box, Point title, int line) {
+    const QRect shown = mapFromScene(to_qrect(box)).boundingRect() & view;
+    if (shown.width() < 2 * height || shown.height() < height ||
+        view.contains(mapFromScene(title.x, title.y)))
+      return;
+    const int width =
+        std::min(shown.width(), fontMetrics().horizontalAdvance(to_qstring(name)) + height);
+    const int y = line < 0 ? shown.center().y() - height / 2 : shown.top() + line * height;
+    headers.emplace_back(to_qstring(name), QRect(shown.left(), y, width, height));
+  };
+  for (const TableLayout::Column& column : layout.columns)
+    pin(column.name, column.box, {column.box.x + 16, column.box.y + 16},
+        static_cast<int>(column.nesting_depth));
+  for (const TableLayout::Row& row : layout.rows) {
+    if (row.group && !row.is_box) pin(row.collapse_key, row.box, {16, row.box.centre().y}, -1);
+  }
+  return headers;
+}
+
+void DiagramView::drawForeground(QPainter* painter, const QRectF& exposed) {
+  QGraphicsView::drawForeground(painter, exposed);
+  painter->save();
+  painter->resetTransform();
+  painter->setFont(font());
+  painter->setPen(diagram_.theme().panel_background);
+  has_pinned_headers_ = false;
+  for (const auto& [name, box] : pinned_headers()) {
+    painter->fillRect(box, diagram_.theme().muted_text);
+    painter->drawText(box, Qt::AlignCenter, name);
+    has_pinned_headers_ = true;
+  }
+  painter->restore();
+}
+
+/// Scrolling moves the pixels of the pinned headers too, so the whole view is repainted.
+void DiagramView::scrollContentsBy(int dx, int dy) {
+  QGraphicsView::scrollContentsBy(dx, dy);
+  if (has_pinned_headers_ || !pinned_headers().empty()) viewport()->update();
 }
 
 bool DiagramView::starts_pan(const QMouseEvent& event) {

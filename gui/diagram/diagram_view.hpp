@@ -24,6 +24,10 @@ class DiagramView : public QGraphicsView {
   void zoom_by(double factor);
   double zoom() const { return transform().m11(); }
   void select_and_show(const QString& name);
+  /// Lets the user search for a component, group or domain, and shows it.
+  void prompt_find();
+  /// Scrolls to `box` whenever the view fits itself to a diagram that is too large.
+  void keep_in_view(const QRectF& box);
 
  Q_SIGNALS:
   void zoom_changed();
@@ -35,6 +39,8 @@ class DiagramView : public QGraphicsView {
   void mouseReleaseEvent(QMouseEvent* event) override;
   void mouseDoubleClickEvent(QMouseEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
+  void drawForeground(QPainter* painter, const QRectF& exposed) override;
+  void scrollContentsBy(int dx, int dy) override;
 
   static bool starts_pan(const QMouseEvent& event);
   bool is_panning() const { return last_pan_pos_.has_value(); }
@@ -45,7 +51,13 @@ class DiagramView : public QGraphicsView {
  private:
   void fit_with_min_zoom(double min_zoom);
 
+  /// Returns the names of the visible rows and columns whose titles are out of view, with their
+  /// boxes in the viewport.
+  std::vector<std::pair<QString, QRect>> pinned_headers() const;
+
   Diagram& diagram_;
+  QRectF kept_in_view_;
+  bool has_pinned_headers_ = false;
   bool auto_fit_ = true;
   std::optional<QPoint> last_pan_pos_;
 };

@@ -249,17 +249,18 @@ void EdgeItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, 
                        : is_stream && !is_marked && !stream_arrow_.stream.is_idle
                            ? theme_->text
                            : mark_colors(mark_.style, *theme_).frame;
-  const double width = isSelected()    ? 4.0
-                       : is_stream     ? kStreamLineWidth
-                       : is_marked     ? 3.0
-                       : is_flow_arrow ? 2.0
-                                       : 1.25 + 3.0 * relative_traffic_;
+  const double width = isSelected() ? 4.0
+                       : is_stream  ? kStreamLineWidth
+                       : is_marked  ? 3.0
+                       : is_flow_arrow || kind_ == Kind::dependency
+                           ? 2.0
+                           : 1.25 + 3.0 * relative_traffic_;
   QPen pen(color, width, Qt::SolidLine, Qt::FlatCap);
   if (mark_.style == StatusMark::Style::down) pen.setDashPattern({4, 3});
   if (kind_ == Kind::dependency) pen.setStyle(Qt::DotLine);
   painter->setPen(is_stream ? stream_pen(stream_arrow_.stream.label, color, width) : pen);
   const QLineF last_segment(route_[route_.size() - 2], route_.back());
-  const bool has_arrowhead = (is_stream || kind_ == Kind::request) && last_segment.length() > 10;
+  const bool has_arrowhead = kind_ != Kind::link && last_segment.length() > 10;
   const bool is_two_way = has_arrowhead && stream_arrow_.stream.label.is_two_way;
   for (qsizetype i = 1; i < route_.size(); ++i) {
     QLineF segment(route_[i - 1], route_[i]);

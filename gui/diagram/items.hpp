@@ -262,6 +262,11 @@ class GroupOrDomainItem final : public QGraphicsItem {
   void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) override;
 
  private:
+  /// A marked domain or box is filled like a marked component, so that it is as prominent.
+  bool has_filled_title() const {
+    return mark_.style != StatusMark::Style::normal &&
+           (kind_ == Kind::domain || title_width_ == box_.width());
+  }
   QPainterPath contour_around_members() const;
   const QPainterPath& outline() const;
   void paint_title(QPainter& painter, const QColor& color) const;

@@ -110,7 +110,19 @@ void Diagram::add_overlay(CallbackPaintedItem* item, double z) {
 
 void Diagram::add_table_row_annotation(std::size_t row, const QString& value,
                                        const QString& label) {
-  const QRectF row_box = to_qrect(table_layout_.rows.at(row).box);
+  QRectF row_box = to_qrect(table_layout_.rows.at(row).box);
+  if (table_layout_.rows[row].is_box) {
+    GroupOrDomainItem* const area =
+        area_items_.at(to_qstring(table_layout_.rows[row].collapse_key));
+    StatusMark::Style style = area->mark().style;
+    for (const ComponentItem* const member : area->members)
+      style = std::max(style, member->mark().style);
+    area->set_mark({style, value, label});
+    if (label.isEmpty()) return;
+    for (const TableLayout::Row& other : table_layout_.rows) {
+      if (other.box.y == row_box.top()) row_box |= to_qrect(other.box);
+    }
+  }
   // With a large text size the diagram is zoomed out further, so enlarge the annotation to match.
   const double note_scale = std::min(text_scale(), 1.75);
   const QRectF box(row_box.right(), row_box.center().y() - 56,
@@ -198,6 +210,20 @@ void Diagram::clear_marks() {
   if (overlays_.empty()) return;
   for (const CallbackPaintedItem* const item : std::exchange(overlays_, {})) delete item;
   if (is_table_layout()) setSceneRect(content_rect().adjusted(-16, -16, 16, 16));
+}
+
+QRectF Diagram::box_of_worst_mark() const {
+  std::pair worst(StatusMark::Style::absent, 0.0);
+  QRectF box;
+  const auto consider = [&](StatusMark::Style style, const QRectF& where) {
+    if (style <= StatusMark::Style::absent || std::pair(style, -where.top()) <= worst) return;
+    worst = {style, -where.top()};
+    box = where;
+  };
+  for (const auto& [name, area] : area_items_) consider(area->mark().style, area->title_box());
+  for (const auto& [name, item] : component_items_by_name_)
+    consider(item->mark().style, item->visible_item_of_stack()->sceneBoundingRect());
+  return box;
 }
 
 QRectF Diagram::content_rect() const {

@@ -11,6 +11,7 @@
 #include <QToolTip>
 
 #include "gui/style/formatting.hpp"
+#include "gui/style/searchable_list.hpp"
 #include "topologies/editing/text/line_wrapping.hpp"
 
 namespace nines::gui {
@@ -332,6 +333,19 @@ std::vector<int> YamlEditor::error_lines() const {
     if (!marker.is_warning) lines.push_back(marker.line + 1);
   }
   return lines;
+}
+
+void YamlEditor::prompt_find() {
+  QStringList lines = toPlainText().split('\n');
+  for (qsizetype i = 0; i < lines.size(); ++i)
+    lines[i] = QStringLiteral("%1: ").arg(i + 1) + lines[i].trimmed();
+  show_searchable_list(*this, tr("Find in the text"), lines, [this](std::size_t line) {
+    QTextCursor cursor(document()->findBlockByNumber(static_cast<int>(line)));
+    cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    setTextCursor(cursor);
+    centerCursor();
+    setFocus();
+  });
 }
 
 void YamlEditor::select_span(SourceSpan span) {

@@ -21,6 +21,8 @@ class YamlEditor final : public QPlainTextEdit {
   std::vector<int> error_lines() const;
   /// Selects `span` and scrolls it into view.
   void select_span(SourceSpan span);
+  /// Lets the user search the lines of the text, and selects the chosen one.
+  void prompt_find();
   /// Moves the cursor to the problem that the strip below the text describes.
   void go_to_described_problem();
   /// Returns the width that shows the longest generated line without wrapping it.

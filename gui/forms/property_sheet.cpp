@@ -1,6 +1,7 @@
 #include "gui/forms/property_sheet.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include <QApplication>
 #include <QCoreApplication>
@@ -19,6 +20,7 @@
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/report/purchase/key_labels.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/language/check.hpp"
@@ -29,6 +31,20 @@ namespace nines::gui {
 namespace {
 
 constexpr int kRowIndexRole = Qt::UserRole + 1;
+constexpr int kRowKeyRole = Qt::UserRole + 2;
+
+QString label_of_key(const Parameter& p) {
+  constexpr std::array kAbbreviations{"mttf", "mttr", "rto", "rpo", "cpu"};
+  if (contains(kAbbreviations, p.key)) return to_qstring(p.key).toUpper();
+  // Reports label numeric inputs, and their words do not fit every use of these keys.
+  constexpr std::array kAmbiguous{"renews", "reads",   "budget", "down",        "errors",
+                                  "alerts", "backups", "room",   "ride_through"};
+  QString label = to_qstring(report::purchase::key_label(ui_localiser(), p.key));
+  if (to_utf8(label) == p.key || contains(kAmbiguous, p.key))
+    label = translate_text(p.key, "property").replace('_', ' ');
+  label[0] = label[0].toUpper();
+  return label;
+}
 
 bool takes_distribution(const Parameter& p) {
   return p.type == ValueType::distribution || p.type == ValueType::mean_time;
@@ -97,6 +113,10 @@ bool should_list_unset_key(const Parameter& p, const MapSchema& schema, const Se
 
 }  // namespace
 
+QString key_of_row(const QTreeWidgetItem& row) {
+  return row.data(0, kRowKeyRole).isValid() ? row.data(0, kRowKeyRole).toString() : row.text(0);
+}
+
 PropertySheet::PropertySheet(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
   title_label_ = new QLabel;
@@ -162,14 +182,15 @@ void PropertySheet::make_tree() {
   });
   connect(tree_, &QTreeWidget::customContextMenuRequested, this, [this](QPoint click_pos) {
     QTreeWidgetItem* row = tree_->itemAt(click_pos);
-    if (row == nullptr ||
-        (source_text(row_info(row).path).isEmpty() && !has_mixed_values(row_info(row).path)))
-      return;
+    if (row == nullptr) return;
+    const KeyPath path = row_info(row).path;
     QMenu menu(this);
-    menu.addAction(tr("Remove"), this, [this, path = row_info(row).path, name = row->text(0)] {
-      remove_key(path, name);
-    });
-    menu.exec(tree_->viewport()->mapToGlobal(click_pos));
+    if (!source_text(path).isEmpty() || has_mixed_values(path))
+      menu.addAction(tr("Remove"), this,
+                     [this, path, name = key_of_row(*row)] { remove_key(path, name); });
+    add_vary_action(menu, {row->text(0), {path}, row->text(1)},
+                    [this](const VariedValue& value) { Q_EMIT vary_requested(value); });
+    if (!menu.isEmpty()) menu.exec(tree_->viewport()->mapToGlobal(click_pos));
   });
 }
 
@@ -331,7 +352,9 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
     if (!p.unimplemented_feature.empty() || p.type == ValueType::positions) continue;
     const KeyPath key_path = path_to_child(path, p.key);
     if (source_text(key_path).isEmpty() && !should_list_unset_key(p, schema, settings)) continue;
-    QTreeWidgetItem* row = add_row(parent, to_qstring(p.key), {key_path, &p, nullptr});
+    QTreeWidgetItem* row = add_row(parent, label_of_key(p), {key_path, &p, nullptr});
+    for (const int role : {kRowKeyRole, int{Qt::ToolTipRole}})
+      row->setData(0, role, to_qstring(p.key));
     const Setting* setting =
         settings != nullptr && settings->has(p.key) ? &settings->at(p.key) : nullptr;
     show_value(*row, p, key_path, setting);
@@ -428,7 +451,7 @@ void PropertySheet::rebuild() {
   is_rebuilding_ = true;
   QStringList current_keys;
   for (const QTreeWidgetItem* row = tree_->currentItem(); row != nullptr; row = row->parent()) {
-    current_keys.prepend(row->text(0));
+    current_keys.prepend(key_of_row(*row));
   }
   const QSignalBlocker blocker(tree_);
   tree_->clear();
@@ -536,7 +559,7 @@ QTreeWidgetItem* PropertySheet::find_row(const QStringList& keys) const {
     const int count = row == nullptr ? tree_->topLevelItemCount() : row->childCount();
     for (int k = 0; k < count && next == nullptr; ++k) {
       QTreeWidgetItem* child = row == nullptr ? tree_->topLevelItem(k) : row->child(k);
-      if (child->text(0) == key) next = child;
+      if (key_of_row(*child) == key) next = child;
     }
     if (next == nullptr) return nullptr;
     row = next;

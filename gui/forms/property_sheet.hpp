@@ -11,6 +11,7 @@
 
 #include "gui/charts/chart_view.hpp"
 #include "gui/document/document.hpp"
+#include "gui/forms/vary_dialog.hpp"
 
 namespace nines::gui {
 
@@ -37,6 +38,7 @@ class PropertySheet final : public QWidget {
   ChartView* distribution_chart_view() const { return distribution_chart_view_; }
 
  Q_SIGNALS:
+  void vary_requested(const nines::gui::VariedValue& value);
   void rename_requested(const QString& name);
 
  protected:
@@ -98,5 +100,8 @@ class PropertySheet final : public QWidget {
   std::vector<std::shared_ptr<const MapSchema>> schemas_;  ///< keeps the `RowInfo` pointers valid
   bool is_rebuilding_ = false;
 };
+
+/// Returns the key or name of a row, as the file spells it.
+QString key_of_row(const QTreeWidgetItem& row);
 
 }  // namespace nines::gui

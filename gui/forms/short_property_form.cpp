@@ -6,6 +6,7 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QLineEdit>
+#include <QMenu>
 #include <QWheelEvent>
 
 #include "engine/base/lists.hpp"
@@ -16,6 +17,7 @@
 #include "gui/style/typed_values.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/prices.hpp"
 #include "topologies/language/names.hpp"
 
@@ -103,25 +105,6 @@ QStringList form_structure_signature(const QWidget& form) {
   return signature;
 }
 
-/// Returns the first of `keys` that the failure mode sets explicitly, or else the first key.
-std::string first_explicitly_set_key(const Settings& mode,
-                                     std::initializer_list<const char*> keys) {
-  const auto it =
-      std::ranges::find_if(keys, [&](const char* key) { return mode.is_explicit(key); });
-  return it == keys.end() ? *keys.begin() : *it;
-}
-
-QString format_mean(const Settings& mode, const std::string& key) {
-  if (!mode.is_explicit(key)) return {};
-  const Setting& setting = mode.at(key);
-  const auto* const distribution = std::get_if<DistributionPtr>(&setting.value);
-  if (distribution == nullptr || !*distribution) {
-    return key.starts_with("mtt") ? to_qstring(setting.source_text)
-                                  : field_label(key) + " " + to_qstring(setting.source_text);
-  }
-  return format_duration((*distribution)->mean()).section(QChar(0x00A0), 0, is_korean_ui() ? 0 : 1);
-}
-
 }  // namespace
 
 ShortPropertyForm::ShortPropertyForm(Document& document) : document_(document) {
@@ -165,6 +148,12 @@ bool ShortPropertyForm::write_typed_value(EditableYamlText& edit, const KeyPath&
 void ShortPropertyForm::write_value(KeyPath path, const QString& name, const std::string& value) {
   const std::string element = to_utf8(selected_names_.value(0));
   apply_form_edit(tr("Set %1").arg(name), [&](EditableYamlText& edit) {
+    if (const std::vector<std::string> members = members_sharing(path); !members.empty()) {
+      return edit_entries_of(edit, members, [&](KeyPath entry) {
+        entry.insert(entry.end(), path.begin() + 2, path.end());
+        return write_typed_value(edit, entry, value);
+      });
+    }
     if (!edits_all_in_name_range_ && split_from_name_range(edit, element))
       path[1] = to_utf8(display_name(element));
     return write_typed_value(edit, path, value);
@@ -237,6 +226,15 @@ QLineEdit* ShortPropertyForm::make_line_edit(const KeyPath& path, const QString&
       new SourceOnFocusLineEdit(source_text, display_text.isEmpty() ? source_text : display_text);
   field->setAccessibleName(name);
   field->setProperty(kPathProperty, to_string_list(path));
+  field->setContextMenuPolicy(Qt::CustomContextMenu);
+  connect(field, &QWidget::customContextMenuRequested, this, [this, field, path, name](QPoint at) {
+    field->setFocus();  // shows the value as it is written
+    QMenu* const menu = field->createStandardContextMenu();
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    add_vary_action(*menu, {name, paths_of_field(path), field->text()},
+                    [this](const VariedValue& value) { Q_EMIT vary_requested(value); });
+    menu->popup(field->mapToGlobal(at));
+  });
   connect(field, &QLineEdit::editingFinished, this, [this, field, path, name, write] {
     if (!field->isModified()) return;
     field->setModified(false);
@@ -321,48 +319,6 @@ void ShortPropertyForm::add_service_rows() {
                   Q_EMIT status_message(value.error);
                   return true;
                 });
-}
-
-void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
-  add_section_title(component.failure_modes().empty() ? tr("No failure modes")
-                                                      : tr("Failure modes"));
-  const int header_row = grid_->rowCount();
-  for (int column = 1; column <= 2 && !component.failure_modes().empty(); ++column) {
-    auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
-    caption->setText(column == 1 ? tr("MTTF") : tr("MTTR"));
-    grid_->addWidget(caption, header_row, column);
-  }
-  for (const TableEntry& mode : component.source->table("failures")) {
-    const int row = grid_->rowCount();
-    auto* name = new ThemedLabel(FontSize::body);
-    name->setText(to_qstring(mode.name.name));
-    grid_->addWidget(name, row, 0);
-    int column = 1;
-    for (const std::string& key :
-         {first_explicitly_set_key(mode.settings,
-                                   {"mttf", "time_to_failure", "afr", "fit", "availability"}),
-          first_explicitly_set_key(mode.settings, {"mttr", "time_to_repair"})}) {
-      const QString source_text = mode.settings.is_explicit(key)
-                                      ? to_qstring(mode.settings.at(key).source_text)
-                                      : QString();
-      grid_->addWidget(make_line_edit({path[0], path[1], "failures", mode.name.name, key},
-                                      to_qstring(mode.name.name + " " + key), source_text,
-                                      format_mean(mode.settings, key)),
-                       row, column++);
-    }
-  }
-  QPushButton* const add_mode_button = make_button(ButtonRole::link, "add-failure");
-  add_mode_button->setText(tr("Add failure mode"));
-  grid_->addWidget(add_mode_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
-  std::string name = component.has_network_role(NetworkRole::domain) ? "power" : "hardware";
-  const auto is_taken = [&](const FailureSpec& mode) { return mode.name.name == name; };
-  for (int number = 2; std::ranges::any_of(component.failure_modes(), is_taken); ++number)
-    name = "failure-" + std::to_string(number);
-  connect(add_mode_button, &QPushButton::clicked, this,
-          [this, mode_path = KeyPath{path[0], path[1], "failures", name}] {
-            write_value(mode_path, to_qstring(mode_path.back()),
-                        "{mttf: 3y, mttr: 4h, source: {mttf: round, mttr: round}}");
-          });
 }
 
 void ShortPropertyForm::add_price_rows(const TopologyComponent& component,

@@ -13,6 +13,7 @@
 #include <QScrollArea>
 
 #include "gui/document/document.hpp"
+#include "gui/forms/vary_dialog.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
 
 namespace nines::gui {
@@ -38,6 +39,7 @@ class ShortPropertyForm final : public QScrollArea {
   bool focus_field(const KeyPath& path);
 
  Q_SIGNALS:
+  void vary_requested(const nines::gui::VariedValue& value);
   void clone_requested();
   void what_if_requested(const QString& element, QPoint global_pos);
   void selection_requested(const QString& element);
@@ -92,6 +94,10 @@ class ShortPropertyForm final : public QScrollArea {
   void add_location_row(const TopologyComponent& component);
   void add_membership_row(std::size_t component);
   void add_failure_rows(const TopologyComponent& component, const KeyPath& path);
+  void add_group_failure_rows(const TopologyGroup& group);
+  /// Returns the members of a group if `path` is a key of theirs in the group's form; else none.
+  std::vector<std::string> members_sharing(const KeyPath& path) const;
+  std::vector<KeyPath> paths_of_field(const KeyPath& path) const;
   void add_price_rows(const TopologyComponent& component, const YamlEntryLocation& location);
   void add_name_range_scope_row(const YamlEntryLocation& location);
   void add_component_buttons(std::size_t component);

@@ -169,6 +169,7 @@ void ShortPropertyForm::add_group_rows(const TopologyGroup& group, const KeyPath
   }
   if (has_replica_feeds(group)) add_replication_rows(group, path);
   if (group.source->has_or_invalid("detection")) add_failover_rows(group, path);
+  add_group_failure_rows(group);
 }
 
 /// Sets the capacity of all members, since one without a capacity would be unlimited.
@@ -186,12 +187,7 @@ void ShortPropertyForm::add_group_capacity_row(const TopologyGroup& group) {
   const QString label = tr("Capacity of each");
   QLineEdit* const field =
       make_line_edit({"groups", group.declared_name(), "capacity"}, label,
-                     capacities.size() == 1 ? to_qstring(*capacities.begin()) : QString(), {},
-                     [names](EditableYamlText& edit, const std::string& value) {
-                       return edit_entries_of(edit, names, [&](const KeyPath& entry) {
-                         return write_typed_value(edit, {entry[0], entry[1], "capacity"}, value);
-                       });
-                     });
+                     capacities.size() == 1 ? to_qstring(*capacities.begin()) : QString());
   field->setPlaceholderText(capacities.size() == 1 ? tr("e.g. 250/s") : tr("Mixed"));
   add_labelled_row(label, field);
 }

@@ -201,6 +201,7 @@ void LessonPanel::update_answer_buttons_and_verdict() {
 }
 
 void LessonPanel::update_buttons() {
+  const bool had_focus = run_step_button_->hasFocus();
   const LessonStep& current = step();
   const bool has_exercise = is_exercise(current.action);
   exercise_box_->setVisible(has_exercise);
@@ -228,6 +229,8 @@ void LessonPanel::update_buttons() {
                         : is_unsolved                                      ? tr("Skip")
                                                                            : tr("Next"));
   next_button_->setEnabled(has_result || !has_action);
+  // Qt would pass the focus of a button that is gone to the next in the chain: "End lesson".
+  if (had_focus && !run_step_button_->hasFocus()) next_button_->setFocus();
   set_button_role(*run_step_button_, has_result ? ButtonRole::normal : ButtonRole::primary);
   set_button_role(*next_button_, next_button_->isEnabled() && !is_unsolved ? ButtonRole::primary
                                                                            : ButtonRole::normal);

@@ -10,6 +10,7 @@
 
 #include "gui/plan/plan_form.hpp"
 #include "gui/plan/purchase_view.hpp"
+#include "gui/studies/study_job.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
@@ -19,6 +20,23 @@
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
+namespace {
+
+/// True for a store, a sensitivity study, and a study without prices.
+bool is_sweep_or_store(const QString& path) {
+  if (!is_study_or_store(path)) return false;
+  if (is_sqlite_file(to_utf8(path))) return true;
+  const LoadedStudy loaded = load_study_file(to_utf8(path));
+  if (!loaded.study) return false;
+  const auto lacks_prices = [&](std::size_t d) {
+    const LoadResult design = load_design_topology(*loaded.study, *loaded.base_topology, d);
+    return !design.topology || design.topology->costs.currency.empty();
+  };
+  return loaded.study->sweep != SweepKind::full_factorial ||
+         (lacks_prices(0) && lacks_prices(loaded.study->designs.size() - 1));
+}
+
+}  // namespace
 
 PlanPage::PlanPage(Document& document)
     : document_(document),
@@ -124,6 +142,10 @@ void PlanPage::use_study_file(const QString& path) {
   if (path == study_path_) return;
   if (is_configuration_path(path)) {
     Q_EMIT status_message(tr("%1 is a configuration, not a study.").arg(path));
+    return;
+  }
+  if (is_sweep_or_store(path)) {
+    Q_EMIT sweep_opened(path);
     return;
   }
   study_path_ = path;

@@ -47,6 +47,8 @@ class PlanPage final : public QWidget {
   void save_study(const QString& path) const;
 
  Q_SIGNALS:
+  /// Emitted for a study that is no purchase, which the Studies page shows instead.
+  void sweep_opened(const QString& path);
   void status_message(const QString& text);
   /// Asks the main window to open one of the candidate designs on the canvas.
   void open_design_requested(const QString& yaml, const QString& name);

@@ -39,6 +39,15 @@ void wrap_event_row(QListWidgetItem& row, const QListWidget& list) {
   row.setSizeHint({width, text.height() + 2});
 }
 
+/// A run starts without writes, so a failure in its first moments would lose too few.
+void skip_until_replicas_lag(Playback& playback) {
+  for (const ReplicatedGroup& group : list_replicated_groups(playback.topology())) {
+    for (const ReplicationStream& stream : list_streams(playback.topology(), group, 0)) {
+      if (playback.now_s() < stream.label.lag_s) playback.seek(stream.label.lag_s);
+    }
+  }
+}
+
 }  // namespace
 
 PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
@@ -365,6 +374,7 @@ void PlaybackPanel::slow_to_real_time_speed() {
 
 void PlaybackPanel::inject_failure(const QString& name) {
   const auto c = find_component(name);
+  if (c) skip_until_replicas_lag(*playback_);
   if (!c || !playback_->fail_component(*c)) {
     Q_EMIT status_message(tr("Cannot inject a fault into %1.").arg(name));
     return;
@@ -377,6 +387,7 @@ void PlaybackPanel::inject_failure(const QString& name) {
 
 void PlaybackPanel::inject_failure(const QString& name, std::size_t mode) {
   const auto c = find_component(name);
+  if (c) skip_until_replicas_lag(*playback_);
   if (!c || !playback_->inject_failure(*c, mode)) return;
   slow_to_real_time_speed();
   update_view();

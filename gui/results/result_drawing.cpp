@@ -42,6 +42,28 @@ void draw_two_component_cut_sets(Diagram& diagram, const report::DowntimeAttribu
 
 }  // namespace
 
+/// Boxes stand side by side, so there is room to name only the largest cause among them.
+void annotate_rows_with_causes(Diagram& diagram, const report::DowntimeAttribution& attribution) {
+  const std::vector<TableLayout::Row>& rows = diagram.table_layout().rows;
+  std::vector<report::LabelledDowntimeCause> causes;
+  std::pair<double, std::size_t> worst_box;
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    causes.push_back(attribution.total_share_involving(rows[r].components));
+    if (rows[r].is_box) worst_box = std::max(worst_box, std::pair(causes[r].share.value, r));
+  }
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    const double share = causes[r].share.value;
+    if (share <= 0 || (rows[r].is_box && share < 0.01)) continue;
+    if (rows[r].is_box) {
+      diagram.set_status_mark(to_qstring(rows[r].collapse_key),
+                              {style_for_heat_level(report::heat_level_of_share(share))});
+    }
+    const bool is_named = rows[r].is_box ? r == worst_box.second : share >= 0.01;
+    diagram.add_table_row_annotation(r, format_whole_percent(share),
+                                     is_named ? to_qstring(causes[r].label) : QString());
+  }
+}
+
 QString mark_downtime_shares(Diagram& diagram, const DisplayedSimulationResult& snapshot) {
   if (snapshot.service_estimates().no_downtime_seen)
     return Results::tr("No downtime was observed.");
@@ -60,15 +82,7 @@ QString mark_downtime_shares(Diagram& diagram, const DisplayedSimulationResult& 
                  format_whole_percent(share.value),
                  format_range(format_whole_percent(share.low), format_whole_percent(share.high)))});
   }
-  for (std::size_t r = 0; r < diagram.table_layout().rows.size(); ++r) {
-    const report::LabelledDowntimeCause cause =
-        attribution.total_share_involving(diagram.table_layout().rows[r].components);
-    if (cause.share.value > 0) {
-      diagram.add_table_row_annotation(
-          r, format_whole_percent(cause.share.value),
-          cause.share.value < 0.01 ? QString() : to_qstring(cause.label));
-    }
-  }
+  annotate_rows_with_causes(diagram, attribution);
   draw_two_component_cut_sets(diagram, attribution);
   const RateReportingPeriod& basis = snapshot.result->estimates.rate_basis;
   return (basis.is_per_run ? Results::tr("Share of the downtime (%1 per run)")
@@ -86,6 +100,12 @@ QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure) {
                             {StatusMark::Style::down, Results::tr("SPOF"),
                              Results::tr("if it fails, %1").arg(translate_message(spof.reason))});
     names.push_back(to_utf8(display_name(name)));
+    const std::vector<TableLayout::Row>& rows = diagram.table_layout().rows;
+    for (std::size_t r = 0; r < rows.size(); ++r) {
+      if (rows[r].is_box &&
+          contains(rows[r].components, structure.basic_events[spof.basic_event_index].component))
+        diagram.add_table_row_annotation(r, Results::tr("SPOF"), {});
+    }
   }
   if (names.empty()) return Results::tr("No single point of failure.");
   return Results::tr("Single points of failure for %1: %2")
@@ -238,6 +258,7 @@ void ResultDrawing::update_marks() {
   }
   view_->setAccessibleName(tr("Results shown on the diagram"));
   if (diagram_.content_rect() != old_bounds) view_->refit_if_auto_fit();
+  view_->keep_in_view(diagram_.box_of_worst_mark());
   legend_view_->set_layout_callback([this](PaintedPage& page) { lay_out_legend(page); });
   const std::vector<PaintedPage::Button> buttons = remedies_.buttons_for(
       suggested_remedies(),

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <QDate>
 #include <QKeyEvent>
 
 #include "gui/results/result_drawing.hpp"
@@ -88,9 +89,18 @@ void SlideView::paintEvent(QPaintEvent*) {
 
 void SlideView::print(QPagedPaintDevice& device) const {
   QPainter painter(&device);
+  const auto& topology = snapshot_.diagram_content.topology;
+  const QString header = (topology ? to_qstring(topology->name) + ", " : QString()) +
+                         QDate::currentDate().toString(Qt::ISODate);
   for (int slide = 0; slide < slide_count(); ++slide) {
     if (slide > 0) device.newPage();
     paint_slide(painter, QRectF(0, 0, device.width(), device.height()), light_theme(), slide);
+    QFont font = painter.font();
+    font.setPixelSize(device.height() / 60);
+    painter.setFont(font);
+    painter.setPen(light_theme().muted_text);
+    painter.drawText(QRectF(0, 0, device.width(), device.height()), Qt::AlignRight | Qt::AlignTop,
+                     header);
   }
 }
 

@@ -36,7 +36,6 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   start_button_ = new QPushButton;
   start_button_->setObjectName("find-spofs");
   double_button_ = make_button(ButtonRole::outline, "double-spof");
-  double_button_->setText(double_button_text(""));
   overlay_selector_ = new QComboBox;
   overlay_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   service_box_ = new QComboBox;

@@ -22,6 +22,7 @@ class SearchableList final : public QFrame {
     search->setPlaceholderText(prompt);
     search->setAccessibleName(prompt);
     list_->setAccessibleName(prompt);
+    list_->setUniformItemSizes(true);
     list_->addItems(labels);
     list_->setCurrentRow(0);
     list_->setFocusPolicy(Qt::NoFocus);

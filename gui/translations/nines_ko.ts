@@ -2787,10 +2787,6 @@
         <translation>nines 정보(&amp;A)</translation>
     </message>
     <message>
-        <source>Saved.</source>
-        <translation>저장했습니다.</translation>
-    </message>
-    <message>
         <source>About nines</source>
         <translation>nines 정보</translation>
     </message>
@@ -2857,6 +2853,18 @@
     <message>
         <source>Re&amp;view the imported files</source>
         <translation>가져온 파일 검토(&amp;V)</translation>
+    </message>
+    <message>
+        <source>St&amp;udies</source>
+        <translation>스터디(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>찾기(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Exported the diagram to %1.</source>
+        <translation>구성도를 내보냈습니다: %1</translation>
     </message>
 </context>
 <context>
@@ -2969,8 +2977,8 @@
         <translation>토폴로지, 설정 파일 또는 실습 열기</translation>
     </message>
     <message>
-        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg);;All files (*)</source>
-        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg);;모든 파일 (*)</translation>
+        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg *.db);;All files (*)</source>
+        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg *.db);;모든 파일 (*)</translation>
     </message>
     <message>
         <source>%1 was not reloaded, because it is now a configuration.</source>
@@ -3224,6 +3232,10 @@
     <message>
         <source>Review</source>
         <translation>검토</translation>
+    </message>
+    <message>
+        <source>Studies</source>
+        <translation>스터디</translation>
     </message>
 </context>
 <context>
@@ -4244,6 +4256,10 @@
         <source>YAML source of the topology</source>
         <translation>토폴로지의 YAML 텍스트</translation>
     </message>
+    <message>
+        <source>Find in the text</source>
+        <translation>텍스트에서 찾기</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -4418,6 +4434,170 @@
     <message>
         <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
         <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::DiagramView</name>
+    <message>
+        <source>Find a component, group or domain</source>
+        <translation>구성 요소, 그룹, 도메인 찾기</translation>
+    </message>
+</context>
+<context>
+    <name>Sweep</name>
+    <message>
+        <source>Vary this…</source>
+        <translation>이 값 바꿔 보기…</translation>
+    </message>
+    <message>
+        <source>Vary %1</source>
+        <translation>%1 바꿔 보기</translation>
+    </message>
+    <message>
+        <source>Logarithmic steps</source>
+        <translation>로그 간격</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>Smallest factor</source>
+        <translation>최소 배수</translation>
+    </message>
+    <message>
+        <source>Largest factor</source>
+        <translation>최대 배수</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>시작 값</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>끝 값</translation>
+    </message>
+    <message>
+        <source>Number of values</source>
+        <translation>값의 개수</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::StudyTableModel</name>
+    <message>
+        <source>invalid</source>
+        <translation>유효하지 않음</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>현재까지 %1</translation>
+    </message>
+    <message>
+        <source>Confidence interval</source>
+        <translation>신뢰 구간</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::StudiesPage</name>
+    <message>
+        <source>Studies and stores (*.yaml *.yml *.db);;All files (*)</source>
+        <translation>스터디와 저장소 (*.yaml *.yml *.db);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Studies (*.yaml)</source>
+        <translation>스터디 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Table of all measures (*.csv)</source>
+        <translation>모든 지표의 표 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Store, to resume elsewhere (*.db)</source>
+        <translation>다른 곳에서 이어 실행할 저장소 (*.db)</translation>
+    </message>
+    <message>
+        <source>%1 is neither a study nor a store.</source>
+        <translation>스터디도 저장소도 아닙니다: %1</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>불러오는 중…</translation>
+    </message>
+    <message>
+        <source>Open a study or a store. Or right-click a number of the design, and choose “Vary this…”.</source>
+        <translation>스터디나 저장소를 여세요. 또는 설계의 숫자를 오른쪽 클릭하고 “이 값 바꿔 보기…”를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Designs finished: %1 of %2. Click a point to open its design.</source>
+        <translation>설계 %2개 중 %1개 완료. 점을 클릭하면 그 설계가 열립니다.</translation>
+    </message>
+    <message>
+        <source>This store holds only shard %1 of %2.</source>
+        <translation>이 저장소에는 샤드 %2개 중 %1번만 있습니다.</translation>
+    </message>
+    <message>
+        <source>Open a study or store…</source>
+        <translation>스터디나 저장소 열기…</translation>
+    </message>
+    <message>
+        <source>Save as a study…</source>
+        <translation>스터디로 저장…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>내보내기…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>계속</translation>
+    </message>
+    <message>
+        <source>Measure</source>
+        <translation>지표</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>First factor</source>
+        <translation>첫째 요인</translation>
+    </message>
+    <message>
+        <source>Second factor</source>
+        <translation>둘째 요인</translation>
+    </message>
+    <message>
+        <source>All designs. Enter opens a design.</source>
+        <translation>모든 설계. Enter 키로 설계를 엽니다.</translation>
+    </message>
+    <message>
+        <source>Curves</source>
+        <translation>곡선</translation>
+    </message>
+    <message>
+        <source>Heat map</source>
+        <translation>히트맵</translation>
+    </message>
+    <message>
+        <source>Tornado chart</source>
+        <translation>토네이도 차트</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>첫째 요인: %1</translation>
+    </message>
+    <message>
+        <source>and by %1</source>
+        <translation>둘째 요인: %1</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1에 저장했습니다.</translation>
     </message>
 </context>
 </TS>

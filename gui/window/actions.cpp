@@ -1,6 +1,7 @@
 #include "gui/window/actions.hpp"
 
 #include <QFileDialog>
+#include <QFileInfo>
 #include <QMessageBox>
 #include <QPainter>
 #include <QPrintDialog>
@@ -224,6 +225,14 @@ void Actions::add_navigation_actions() {
   add({"page-results", QT_TR_NOOP("&Results"), Keys("F6")}, page(Page::results));
   add({"page-compare", QT_TR_NOOP("&Compare"), Keys("F7")}, page(Page::compare));
   add({"page-plan", QT_TR_NOOP("Pl&an"), Keys("Shift+F7")}, page(Page::plan));
+  add({"page-studies", QT_TR_NOOP("St&udies"), Keys("Shift+F5")}, page(Page::studies));
+  add({"find", QT_TR_NOOP("&Find…"), Keys::Find}, [this] {
+    if (design_.editor.hasFocus()) return design_.editor.prompt_find();
+    auto* const overlay = workspace_.results.result_diagram().findChild<DiagramView*>();
+    if (overlay->isVisible()) return overlay->prompt_find();
+    workspace_.show_page(Page::design);
+    design_.canvas.prompt_find();
+  });
   add({"page-lessons", QT_TR_NOOP("&Lessons"), Keys("F8")}, page(Page::lessons));
   add({"page-library", QT_TR_NOOP("Li&brary"), Keys("Shift+F8")}, page(Page::library));
   const auto panel = [this](BottomPanel shown) {
@@ -337,7 +346,7 @@ void Actions::save_diagram_picture() {
     auto& result = workspace_.results.result_diagram();
     const bool shows_result = workspace_.current_page() == Page::results && result.isVisible();
     save_diagram(shows_result ? result.diagram() : design_.scene, path, document_.name());
-    Q_EMIT status_message(tr("Saved."));
+    Q_EMIT status_message(tr("Exported the diagram to %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
     QMessageBox::warning(&window_, tr("Save diagram"), to_qstring(error.what()));
   }

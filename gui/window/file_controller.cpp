@@ -32,10 +32,11 @@ FileController::FileController(QWidget& window, Document& document, Workspace& w
           &FileController::open_library_topology);
   connect(&workspace.lessons, &LessonsPage::open_file_requested, this,
           &FileController::prompt_open);
-  connect(&workspace.plan, &PlanPage::open_design_requested, this,
-          [this](const QString& yaml, const QString& name) {
-            if (confirm_discard_changes()) open_yaml_as_unsaved_copy(yaml, name);
-          });
+  const auto open_design = [this](const QString& yaml, const QString& name) {
+    if (confirm_discard_changes()) open_yaml_as_unsaved_copy(yaml, name);
+  };
+  connect(&workspace.plan, &PlanPage::open_design_requested, this, open_design);
+  connect(&workspace.studies, &StudiesPage::open_design_requested, this, open_design);
   const auto forget = [this](const QString& path) {
     QStringList recent = recent_files();
     recent.removeAll(path);
@@ -83,6 +84,12 @@ void FileController::new_document() {
 }
 
 bool FileController::open(const QString& path) {
+  if (is_study_or_store(path)) {
+    workspace_.studies.open(path);
+    workspace_.show_page(Page::studies);
+    add_recent_file(path);
+    return true;
+  }
   if (is_lesson_file(to_utf8(path))) return open_lesson(path);
   // A configuration may hold passwords, so its text must never become the document.
   if (is_configuration_path(path)) {
@@ -151,7 +158,7 @@ void FileController::prompt_open() {
   if (!confirm_discard_changes()) return;
   const QString path = QFileDialog::getOpenFileName(
       &window_, tr("Open a topology, a configuration or a lesson"), {},
-      tr("Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg);;All "
+      tr("Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg *.db);;All "
          "files (*)"));
   if (!path.isEmpty()) open(path);
 }

@@ -23,7 +23,7 @@ Menus::Menus(QMainWindow& window, Document& document, Workspace& workspace, cons
                      "start", "-", "quit"});
   add_menu(nullptr, QT_TR_NOOP("&Edit"),
            {"undo", "redo", "-", "cut", "copy", "paste", "duplicate", "delete", "-", "select-all",
-            "rename"});
+            "find", "rename"});
   QMenu& draw = add_menu(nullptr, QT_TR_NOOP("&Draw"),
                          {"twin", "-", "connect", "link", "stream", "-", "group"});
   QMenu& policies = add_menu(&draw, QT_TR_NOOP("Group &as"), {});
@@ -34,8 +34,8 @@ Menus::Menus(QMainWindow& window, Document& document, Workspace& workspace, cons
            {"align-left", "align-right", "align-top", "align-bottom", "row", "column"});
   add_actions(draw, {"layout", "free"});
   QMenu& view = add_menu(nullptr, QT_TR_NOOP("&View"), {"zoom-in", "zoom-out", "fit", "-"});
-  add_actions(view, {"page-design", "page-results", "page-compare", "page-plan", "page-review",
-                     "page-lessons", "page-library", "-"});
+  add_actions(view, {"page-design", "page-results", "page-compare", "page-plan", "page-studies",
+                     "page-review", "page-lessons", "page-library", "-"});
   add_actions(view, {"tray-problems", "tray-outline", "tray-playback", "tray-structure",
                      "side-brief", "side-properties", "side-text", "-", "present", "dark"});
   add_menu(&view, QT_TR_NOOP("Text si&ze"),

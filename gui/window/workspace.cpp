@@ -21,8 +21,8 @@ Workspace::Workspace(QMainWindow& window, Document& document, RecentLessons rece
       document_(document) {
   page_tabs.setObjectName("pages");
   page_tabs.setDocumentMode(true);
-  for (QWidget* page : std::initializer_list<QWidget*>{&panels.design_page, &results, &compare,
-                                                       &plan, &review, &lessons, &library})
+  for (QWidget* page : std::initializer_list<QWidget*>{
+           &panels.design_page, &results, &compare, &plan, &studies, &review, &lessons, &library})
     page_tabs.addTab(page, {});
   for (QWidget* screen :
        std::initializer_list<QWidget*>{&panels.lesson_and_pages, &start, &slides, &score})
@@ -55,6 +55,25 @@ void Workspace::connect_pages() {
             design.canvas.select_and_show(name);
             show_side_tab(in_all_properties ? SideTab::properties : SideTab::brief);
           });
+  const auto vary = [this](const VariedValue& value) {
+    commit_pending_edits();
+    if (!document_.validated_topology()) {
+      Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
+      return;
+    }
+    ask_for_sweep(window_, document_.load_result(), value, [this](LoadedStudy sweep) {
+      studies.run_sweep(std::move(sweep));
+      show_page(Page::studies);
+    });
+  };
+  // Queued, because a pending edit rebuilds the form whose menu sends the signal.
+  connect(&design.short_form, &ShortPropertyForm::vary_requested, this, vary, Qt::QueuedConnection);
+  connect(&design.property_sheet, &PropertySheet::vary_requested, this, vary, Qt::QueuedConnection);
+  connect(&studies, &StudiesPage::status_message, this, &Workspace::status_message);
+  connect(&plan, &PlanPage::sweep_opened, this, [this](const QString& path) {
+    studies.open(path);
+    show_page(Page::studies);
+  });
   connect(&slides, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
   connect(&review, &ReviewPage::state_changed, this, &Workspace::update_review_tab);
   connect(&library, &LibraryPage::compare_topology_requested, this, [this](const QString& name) {
@@ -64,8 +83,8 @@ void Workspace::connect_pages() {
 }
 
 void Workspace::retranslate() {
-  const QStringList titles{tr("Design"), tr("Results"), tr("Compare"), tr("Plan"),
-                           tr("Review"), tr("Lessons"), tr("Library")};
+  const QStringList titles{tr("Design"),  tr("Results"), tr("Compare"), tr("Plan"),
+                           tr("Studies"), tr("Review"),  tr("Lessons"), tr("Library")};
   for (int i = 0; i < titles.size(); ++i) page_tabs.setTabText(i, titles[i]);
   panels.retranslate();
   design.retranslate();
@@ -167,9 +186,10 @@ void Workspace::run_simulation() {
 bool Workspace::is_busy() const {
   return results.job().state() != SimulationJob::State::idle ||
          results.result_diagram().is_busy() || results.is_writing_report() ||
-         compare.is_running() || plan.is_running() || review.is_running() ||
-         design.playback.is_searching_for_outage() || design.structure.is_running() ||
-         design.problems.is_searching_for_fixes() || start.is_simulating_examples();
+         compare.is_running() || plan.is_running() || studies.job().is_running() ||
+         review.is_running() || design.playback.is_searching_for_outage() ||
+         design.structure.is_running() || design.problems.is_searching_for_fixes() ||
+         start.is_simulating_examples();
 }
 
 }  // namespace nines::gui

@@ -12,11 +12,21 @@
 #include "gui/review/review_page.hpp"
 #include "gui/start/library_page.hpp"
 #include "gui/start/start_page.hpp"
+#include "gui/studies/studies_page.hpp"
 #include "gui/window/panel_layout.hpp"
 
 namespace nines::gui {
 
-enum class Page : unsigned char { design, results, compare, plan, review, lessons, library };
+enum class Page : unsigned char {
+  design,
+  results,
+  compare,
+  plan,
+  studies,
+  review,
+  lessons,
+  library
+};
 
 class Workspace final : public QObject {
   Q_OBJECT
@@ -46,6 +56,7 @@ class Workspace final : public QObject {
   ResultsPage& results;
   ComparePage& compare;
   PlanPage& plan;
+  StudiesPage& studies = *new StudiesPage;
   ReviewPage& review;
   LessonsPage& lessons;
   LibraryPage& library = *new LibraryPage;

@@ -1,5 +1,6 @@
 #include "models/catalogue/catalogue.hpp"
 
+#include "models/declarations/calls.hpp"
 #include "models/declarations/title.hpp"
 
 namespace nines {
@@ -51,7 +52,10 @@ const std::vector<Policy>& all_policies() {
     std::vector<std::string> names;
     for (const Policy& policy : all) names.push_back(policy.schema.name);
     for (Policy& policy : all) policy.schema.parameters.front().allowed_keywords = names;
-    for (Policy& policy : all) policy.schema.parameters.push_back(title_key());
+    for (Policy& policy : all) {
+      policy.schema.parameters.push_back(calls_key());
+      policy.schema.parameters.push_back(title_key());
+    }
     return all;
   }();
   return policies;

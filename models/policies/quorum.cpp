@@ -398,7 +398,7 @@ void prepare_log_catch_up(CompiledGroup& group, const std::vector<SignalId>& run
   PendingQuorumReactionConfigs& configs = quorum_configs(group);
   QuorumCatchUpConfig& config = configs.catch_up.emplace();
   const ReplicationSpec& replication = *spec.replication;
-  if (replication.catch_up)
+  if (replication.catch_up && replication.catch_up->mean() != 0)
     config.catch_up_time = add_recovery_delay(group, model, *replication.catch_up);
   if (replication.log_retention_s) {
     config.log_retention = model.add_distribution(deterministic(*replication.log_retention_s));

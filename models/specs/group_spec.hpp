@@ -81,6 +81,7 @@ struct GroupSpec : MapSpec {
   Field<std::string> policy = key("policy");
   Field<std::string> title = key("title");
   NamesField members = key("members");
+  NamesField calls = key("calls");
   Field<int> min_healthy = key("min_healthy");
   MapField<DetectionSpec> detection = key("detection");
   MapField<HumanErrorSpec> mistakes = key("mistakes");

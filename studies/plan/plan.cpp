@@ -471,8 +471,10 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
       return count_nonzero_runs(design.result->summary(), 0, ComparedMeasure::cost_per_year);
     };
     if (std::min(nonzero_runs(a), nonzero_runs(b)) < kMinNonzeroRuns) {
-      return a.cost_interval(cost_test_error_probability_).low <
-             b.cost_interval(cost_test_error_probability_).high;
+      const double most_saved = b.cost_interval(cost_test_error_probability_).high -
+                                a.cost_interval(cost_test_error_probability_).low;
+      const bool loses_tie = partial.sum == 0.0 && !wins_tie();
+      return most_saved > (loses_tie ? cost_tolerance_per_year_ : 0.0);
     }
     double max_run_cost = 0.0;
     for (const DesignState* design : {&a, &b}) {
@@ -524,9 +526,21 @@ Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
   const CompiledDesign& compiled = result->compiled_design();
   Campaign adjusted = compiled.campaign;
   adjusted.confidence = 1.0 - 2.0 * error_probability;
-  const auto costs =
-      estimate(*compiled.system, adjusted, result->outcome(), EstimateDetail::means).costs;
-  return cached->second = costs ? costs->total : Estimate{0.0, 0.0, 0.0};
+  const System& system = *compiled.system;
+  const Estimates estimates = estimate(system, adjusted, result->outcome(), EstimateDetail::means);
+  if (!estimates.costs) return cached->second = {0.0, 0.0, 0.0};
+  const CostEstimates& costs = *estimates.costs;
+  cached->second = costs.total;
+  // Without a limit on unobserved losses, no design that loses nothing could ever win.
+  if (std::isinf(costs.lost_writes.high)) {
+    cached->second.high =
+        costs.capital + costs.operating + costs.repairs.high + costs.downtime.high +
+        (costs.data_losses ? costs.data_losses->high : 0.0) +
+        system.costs.lost_write_cost *
+            estimate_total_lost_writes(system, estimates, result->summary(), adjusted.confidence)
+                .high;
+  }
+  return cached->second;
 }
 
 void PlanScheduler::eliminate_costlier_designs() {

@@ -76,7 +76,8 @@ class TopologyChangeLister {
   bool is_full() const { return steps_by_id_.size() == kMaxReviewedChanges; }
   /// Such a change saves money or time at the expense of safety, which only a plan can weigh.
   static bool weakens(const ChangeStep& step) {
-    return step.kind == ChangeStep::Kind::remove || step.value == "asynchronous";
+    return step.kind == ChangeStep::Kind::remove ||
+           (step.kind == ChangeStep::Kind::set_mode && step.value != "synchronous");
   }
   Message reason_for(const Tier& tier, const ChangeStep& step) const {
     switch (step.kind) {

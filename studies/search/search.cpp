@@ -14,6 +14,7 @@
 #include "studies/search/search_space.hpp"
 #include "studies/study/runner.hpp"
 #include "topologies/editing/changes/differences.hpp"
+#include "topologies/layout/rows.hpp"
 
 namespace nines {
 namespace {
@@ -131,6 +132,8 @@ class DesignSearch {
     }
     std::ranges::reverse(cheaper);
     append(dearer, first_n(cheaper, kFinalistsOnEachSide));
+    std::erase(nodes, &best);
+    if (dearer.empty() && !nodes.empty() && violation(*nodes.front()) > 0) return {nodes.front()};
     return dearer;
   }
 
@@ -156,9 +159,12 @@ class DesignSearch {
   }
   double rank(const SearchNode& node) const {
     const Estimate& cost = node.score.cost;
-    const bool is_rough = node.score.effort == ScoreEffort::first_look;
+    // One rare loss of data can double the cost that plain runs show.
+    const bool is_rough = node.score.effort == ScoreEffort::first_look ||
+                          (space_.values_data() && !node.is_precise());
+    const double least = space_.values_data() ? 2 * cost.low - cost.value : cost.low;
     const double log_cost =
-        std::log1p(is_rough ? std::max(cost.low, node.score.fixed_cost) : cost.value);
+        std::log1p(is_rough ? std::max(least, node.score.fixed_cost) : cost.value);
     if (violation(node) == 0) return log_cost;
     return log_cost + kRankOfAnyViolation +
            kDescentViolationWeight * (spof_violation(node) + node.score.violation.value);
@@ -247,7 +253,8 @@ class DesignSearch {
       cpu_s_ +=
           kCpuPerStepAndComponent_s * static_cast<double>((attempt.move->steps.size() + 1) *
                                                           parent.topology().components.size());
-      for (const std::string& name : attempt.unpriced) add_unique(summary_.unpriced, name);
+      for (const std::string& name : attempt.unpriced)
+        add_unique(summary_.unpriced, name_without_numbering(name));
       if (!attempt.node) continue;
       cpu_s_ += attempt.node->score.cpu_s;
       SearchNode*& node = by_fingerprint_[space_.fingerprint(
@@ -351,6 +358,16 @@ class DesignSearch {
       };
       while (is_wanted() && !node->is_precise() && has_time()) refine({node});
       if (!is_wanted()) continue;
+      // No number of runs tells equal costs apart, so the design with less downtime stands for
+      // both.
+      const auto tied = std::ranges::find_if(chosen, [&](const SearchNode* other) {
+        return other->score.cost.value == node->score.cost.value && violation(*other) == 0;
+      });
+      if (tied != chosen.end() && space_.values_data()) {
+        if (violation(*node) == 0 && node->score.unavailability < (*tied)->score.unavailability)
+          *tied = node;
+        continue;
+      }
       chosen.push_back(node);
       if (chosen.size() == kMaxContenders ||
           (violation(*node) == 0 && node->score.cost.low > 1.01 * chosen.front()->score.cost.value))

@@ -8,6 +8,28 @@
 #include "topologies/editing/changes/differences.hpp"
 
 namespace nines {
+namespace {
+
+/// Some changes pay only with another size of the tier: a synchronous pair needs a third member,
+/// and larger servers replace several smaller ones.
+std::vector<ChangeSteps> with_other_sizes(const ChangeGenerator& generator, const Topology& design,
+                                          const Tier& tier, const ChangeSteps& steps) {
+  std::vector<ChangeSteps> combined;
+  const std::size_t size = tier.members.size();
+  if (steps.front().kind == ChangeStep::Kind::set_type) {
+    for (const std::size_t other : {(size + 2) / 3, (size + 1) / 2, size - 1, size + 1, 2 * size}) {
+      if (other > 0) append(combined.emplace_back(steps), generator.resize(design, tier, other));
+    }
+  } else if (steps.front().value == "synchronous" && size == 2) {
+    for (const std::string& domain : generator.domains_for(design, tier)) {
+      combined.push_back({{ChangeStep::Kind::add, tier.members.back()->name, domain}});
+      append(combined.back(), steps);
+    }
+  }
+  return combined;
+}
+
+}  // namespace
 
 SearchSpace::SearchSpace(const LoadResult& file, std::optional<std::vector<DesignOption>> options)
     : generator_(file), options_(std::move(options)) {
@@ -35,7 +57,7 @@ bool SearchSpace::adapt_to_options(ChangeSteps& steps) const {
   if (first.kind != ChangeStep::Kind::set_mode) return true;
   const DesignOption* const option = find_option(DesignOption::Kind::replication, first.target);
   if (option != nullptr) {
-    const bool is_synchronous = first.value == "synchronous";
+    const bool is_synchronous = first.value != "asynchronous";
     if (const auto [path, price] = extra_price_of(*option); !price.empty())
       steps.push_back({ChangeStep::Kind::set_value, path, is_synchronous ? price : ""});
     if (!is_synchronous && !option->values_text.empty()) {
@@ -80,15 +102,9 @@ std::vector<SearchMove> SearchSpace::small_moves(const SearchedDesign& design) c
     for (ChangeSteps& steps : changes) {
       if (steps.empty() || !adapt_to_options(steps)) continue;
       moves.push_back({steps, tier.name, design.option_values});
-      // A synchronous pair needs both members, so the mode pays only together with a third.
-      if (steps.front().value != "synchronous" || tier.members.size() != 2 || !tier.is_resizable)
-        continue;
-      for (const std::string& domain : generator_.domains_for(topology, tier)) {
-        moves.push_back({{{ChangeStep::Kind::add, tier.members.back()->name, domain}},
-                         tier.name,
-                         design.option_values});
-        append(moves.back().steps, steps);
-      }
+      if (!tier.is_resizable) continue;
+      for (ChangeSteps& both : with_other_sizes(generator_, topology, tier, steps))
+        moves.push_back({std::move(both), tier.name, design.option_values});
     }
   }
   add_option_moves(design, moves);

@@ -3,6 +3,7 @@
 // with 500 components is panned during a simulation: first a network of racks, then a cluster with
 // pods, replicas and shards, which is also played back. Last, prints the longest stall of the event
 // loop in each of several interactions, as a ratio to the limit of 50 ms.
+// nines_gui_bench STORE… prints the time to open and chart each store, as a ratio to 2 s.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -168,6 +169,20 @@ bool report_event_loop_stalls(MainWindow& window, const QString& path) {
   return true;
 }
 
+bool report_store_opening(MainWindow& window, const QString& path) {
+  QElapsedTimer timer;
+  timer.start();
+  window.open(path);
+  const StudiesPage& page = window.workspace().studies;
+  if (!QTest::qWaitFor([&] { return !page.job().is_running(); }, 120'000) || !page.job().results())
+    return false;
+  window.repaint();
+  std::printf("%s: %zu designs, %zu charted, after %.2f of 2 s\n", qPrintable(path),
+              page.job().results()->statuses.size(), page.shown_chart().points.size(),
+              static_cast<double>(timer.elapsed()) / 2000);
+  return true;
+}
+
 }  // namespace
 }  // namespace nines::gui
 
@@ -182,6 +197,10 @@ int main(int argc, char** argv) {
   window.files().ask_about_changes = [] { return SaveChoice::discard; };
   window.resize(1600, 1000);
   window.show();
+  if (frames == 0) {
+    const auto opens = [&](const char* path) { return report_store_opening(window, path); };
+    return std::all_of(argv + 1, argv + argc, opens) ? 0 : 1;
+  }
   for (const int component_count : {10, 100, 1000}) {
     QElapsedTimer timer;
     timer.start();

@@ -75,8 +75,8 @@ class ScriptedWindowDriver final : public MainWindowTest {
           !(kind == "adding" && row->text(0).startsWith('+'))) {
         continue;
       }
-      names << row->text(0);
-      while ((row = row->parent()) != nullptr) names.back().prepend(row->text(0) + "/");
+      names << key_of_row(*row);
+      while ((row = row->parent()) != nullptr) names.back().prepend(key_of_row(*row) + "/");
     }
     return names;
   }

@@ -8,6 +8,7 @@
 #include "gui/style/formatting.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
+#include "tests/support/paths.hpp"
 
 namespace nines::gui::test {
 namespace {
@@ -115,6 +116,8 @@ costs: {lifetime: 5y}
   on_screen("question");
   w.plan_page().start_cheapest_design_search();
   on_screen("plan");
+  w.open(to_qstring(nines::test::source_path("studies/library/health-check-interval.yaml")));
+  on_screen("studies");
 }
 
 void visit_exercise_screens(MainWindow& w, const ScreenCallback& on_screen) {

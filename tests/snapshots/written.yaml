@@ -415,3 +415,8 @@ domains: {site: {failures: {fire: {mttf: 900h, mttr: 2h, destroys_data: true}}}}
 components: {users: {kind: client}, nas: {kind: storage, domain: site}, cloud: {kind: storage, failures: {f: {mttf: 300h, mttr: 20h, destroys_data: true}}}, "m-[1..2]": {kind: node, domain: site, failures: {f: {mttf: 50h, mttr: 2h}, disk: {mttf: 100h, mttr: 5h, destroys_data: true}}}}
 groups: {m: {policy: multi_primary, members: m-*, replication: {lag: 2s, conflicts: 5 %, data: 100GB, resync: 50MB/s}, backup: {every: 6h, restore: 1h, by: nas}, backups: {far: {every: 1d, restore: 3h, by: cloud}}}}
 services: {s: {from: users, through: m, workload: {reads: 60/s, writes: 20/s}}}
+--- # declared-calls
+nines: 1
+components: {users: {kind: client}, "n-[1..2]": {kind: node, failures: {f: {mttf: 50h, mttr: 2h}}}}
+groups: {g: {policy: active_active, members: n-1, calls: h}, h: {policy: active_active, members: n-2}}
+services: {s: {from: users, through: [g, h]}}

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "models/declarations/calls.hpp"
 #include "models/declarations/title.hpp"
 #include "topologies/features/host_clusters.hpp"
 #include "topologies/structure/wiring.hpp"
@@ -54,7 +55,7 @@ std::string canonical_text(const Settings& settings) {
     if (key == "depends_on" || key == "depends_on_any" || key == "domain" || key == "between")
       continue;
     if (key == "first_host") continue;  // affects only the initial state
-    if (key == kTitleKey) continue;
+    if (key == kTitleKey || key == kCallsKey) continue;
     text += key + "=" + setting.crew.name + " " +
             std::visit(CanonicalTextVisitor{}, setting.value) + ";";
   }

@@ -10,6 +10,7 @@
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
+#include "models/declarations/calls.hpp"
 #include "models/declarations/spellings.hpp"
 #include "models/declarations/title.hpp"
 
@@ -73,7 +74,7 @@ class CanonicalSettingsFormatter {
  private:
   void append_setting(std::string& out, const std::string& key, const Setting& setting) const {
     const auto* table = std::get_if<std::vector<TableEntry>>(&setting.value);
-    if (key == kTitleKey || (table != nullptr && table->empty())) return;
+    if (key == kTitleKey || key == kCallsKey || (table != nullptr && table->empty())) return;
     if (ignored_keys_ != nullptr && (is_inheritance_key(key) || contains(*ignored_keys_, key)))
       return;
     // "?" marks a default, as writing the same value can change results (`serves_at_least`).

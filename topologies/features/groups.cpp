@@ -138,6 +138,7 @@ void resolve_members(Topology& topology, NameResolver& names, Diagnostics& diagn
     if (!group.spec.members) continue;
     std::set<ComponentOrGroupRef> added;
     if (!group.shard || group.shard->index == 0) {
+      for (const LocatedName& called : group.spec.calls) names.find_group(called);
       for (const LocatedName& name : group.spec.members)
         add_members(topology, group, name, added, names, diagnostics);
     }

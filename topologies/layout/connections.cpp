@@ -1,11 +1,82 @@
 #include "topologies/layout/connections.hpp"
 
+#include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
 #include "engine/base/lists.hpp"
 
 namespace nines {
+namespace {
+
+/// Returns the groups that name a group under `calls`, by the name of the called group.
+std::map<std::string, std::vector<ComponentOrGroupRef>> declared_callers(const Topology& topology) {
+  std::map<std::string, std::vector<ComponentOrGroupRef>> callers;
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const TopologyGroup& group = topology.groups[g];
+    if (group.shard && group.shard->index > 0) continue;
+    for (const LocatedName& called : group.spec.calls) callers[called.name].push_back({true, g});
+  }
+  return callers;
+}
+
+}  // namespace
+
+std::vector<Relation> list_dependencies(const Topology& topology) {
+  using Kind = Relation::Kind;
+  std::vector<Relation> all;
+  const auto add = [&](Kind kind, ComponentOrGroupRef from,
+                       const std::vector<ComponentOrGroupRef>& targets) {
+    for (const ComponentOrGroupRef to : targets) all.push_back({kind, from, to});
+  };
+  const auto add_clauses = [&](ComponentOrGroupRef from,
+                               const std::vector<AnyOfDependency>& clauses) {
+    for (const AnyOfDependency& clause : clauses)
+      add(clause.size() == 1 ? Kind::needs : Kind::needs_one_of, from, clause);
+  };
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
+    if (component.has_network_role(NetworkRole::link)) continue;  // its line shows its ends
+    // A standby that rides through the loss of a peer only runs on a reserve in its absence.
+    const auto is_peer = [&](const TopologyGroup& group) {
+      return contains(group.members, ComponentOrGroupRef{false, c}) &&
+             contains(group.members, component.dependencies[0][0]);
+    };
+    if (component.dependencies.size() == 1 && component.dependencies[0].size() == 1 &&
+        component.spec->dependencies.reserve && std::ranges::any_of(topology.groups, is_peer)) {
+      add(Kind::bridges, {false, c}, component.dependencies[0]);
+    } else {
+      add_clauses({false, c}, component.dependencies);
+    }
+    for (std::size_t d = 1; d < component.failure_domains.size(); ++d)
+      all.push_back({Kind::fails_with, {false, c}, {false, component.failure_domains[d]}});
+  }
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const TopologyGroup& group = topology.groups[g];
+    for (std::size_t m = 0; m < std::min(group.fencing_levels.size(), group.members.size()); ++m) {
+      for (const auto& level : group.fencing_levels[m])
+        add(Kind::fenced_by, group.members[m], level);
+    }
+    if (group.shard && group.shard->index > 0) continue;
+    add_clauses({true, g}, group.dependencies);
+    add(Kind::failover_needs, {true, g}, group.failover_dependencies);
+    for (const AnyOfDependency& clause : group.check_dependencies)
+      add(Kind::check_needs, {true, g}, clause);
+    if (group.quorum_witness)
+      all.push_back({Kind::witness, {true, g}, {false, *group.quorum_witness}});
+    if (group.session_store_group)
+      all.push_back({Kind::sessions, {true, g}, {true, *group.session_store_group}});
+    for (const std::optional<ComponentOrGroupRef>& keeper : group.backup_keepers) {
+      if (keeper) all.push_back({Kind::backup, {true, g}, *keeper});
+    }
+  }
+  for (const TopologyService& service : topology.services) {
+    if (service.client_component < topology.components.size())
+      add_clauses({false, service.client_component}, service.dependencies);
+  }
+  return all;
+}
 
 std::vector<DiagramConnection> list_connections(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
@@ -21,12 +92,11 @@ std::vector<DiagramConnection> list_connections(const Topology& topology) {
           c.link_end_components[1]);
     }
   }
-  for (std::size_t c = 0; c < components.size(); ++c) {
-    for (const AnyOfDependency& clause : components[c].dependencies) {
-      for (const ComponentOrGroupRef ref : clause) {
-        if (!ref.is_group)
-          add(DiagramConnection::Kind::dependency, "needs:" + components[c].name, c, ref.index);
-      }
+  for (const Relation& relation : list_dependencies(topology)) {
+    for (const std::size_t from : topology.leaf_components(relation.from)) {
+      for (const std::size_t to : topology.leaf_components(relation.to))
+        add(DiagramConnection::Kind::dependency, "needs:" + topology.name_of(relation.from), from,
+            to);
     }
   }
   return connections;
@@ -34,6 +104,7 @@ std::vector<DiagramConnection> list_connections(const Topology& topology) {
 
 std::vector<RequestHop> list_request_hops(const Topology& topology, std::size_t max_between_steps) {
   std::vector<RequestHop> hops;
+  const auto callers = declared_callers(topology);
   std::set<std::tuple<ComponentOrGroupRef, std::size_t>> seen;
   for (std::size_t s = 0; s < topology.services.size(); ++s) {
     const TopologyService& service = topology.services[s];
@@ -42,7 +113,12 @@ std::vector<RequestHop> list_request_hops(const Topology& topology, std::size_t 
     for (const RequestPath& path : service.paths) {
       std::vector<ComponentOrGroupRef> previous{{false, service.client_component}};
       const auto add_hops_to = [&](std::size_t group, std::size_t max_sources = SIZE_MAX) {
-        for (const ComponentOrGroupRef from : first_n(previous, max_sources)) {
+        const auto declared = callers.find(topology.groups[group].declared_name());
+        std::vector<ComponentOrGroupRef> sources;
+        if (declared != callers.end()) sources = declared->second;
+        if (sources.empty() || (!previous.empty() && !previous.front().is_group))
+          append(sources, first_n(previous, max_sources));
+        for (const ComponentOrGroupRef from : sources) {
           if (seen.emplace(from, group).second) hops.push_back({s, from, group});
         }
       };

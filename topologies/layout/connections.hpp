@@ -22,6 +22,29 @@ struct DiagramConnection {
   std::size_t to_component = 0;
 };
 
+/// Something that a component, domain or group needs from another.
+struct Relation {
+  enum class Kind : unsigned char {
+    calls,
+    needs,
+    needs_one_of,
+    bridges,     ///< stands in for a peer while its reserve lasts, as a generator does
+    fails_with,  ///< a failure domain other than the one in which it is drawn
+    fenced_by,
+    failover_needs,
+    check_needs,
+    witness,
+    sessions,
+    backup,
+  };
+  Kind kind = Kind::calls;
+  ComponentOrGroupRef from;
+  ComponentOrGroupRef to;
+  auto operator<=>(const Relation&) const = default;
+};
+/// Returns all relations but calls. Those of a service start at its client.
+std::vector<Relation> list_dependencies(const Topology& topology);
+
 /// Returns the network links and dependencies between components. replication.hpp has the streams.
 std::vector<DiagramConnection> list_connections(const Topology& topology);
 /// Returns an edge from each member of a service's step to each member of the next step.

@@ -17,12 +17,13 @@ constexpr double kCardClearance = 8.0;  // pixels between a component's box and 
 constexpr double kOffsetFromStream = 14.0;  // pixels between a stream and a parallel edge
 
 /// Routes the arrows between rows. An arrow that skips rows runs in a lane left of the table.
+/// relation_routing.hpp has the arrows from and to boxes.
 class ArrowRouter {
  public:
   explicit ArrowRouter(TableLayout& layout) : layout_(layout) {}
 
   void add_arrow_from_row(std::size_t from_row, std::size_t to_row) {
-    if (from_row == to_row) return;
+    if (from_row == to_row || layout_.rows[from_row].is_box || layout_.rows[to_row].is_box) return;
     const Box& a = layout_.rows[from_row].box;
     const Box& b = layout_.rows[to_row].box;
     if (to_row == from_row + 1)
@@ -32,6 +33,7 @@ class ArrowRouter {
   }
 
   void add_arrow_from_card(std::size_t card, std::size_t to_row) {
+    if (layout_.rows[to_row].is_box) return;
     const TableLayout::ComponentCard& from = layout_.cards[card];
     const double x = from.box.centre().x;
     const Box& b = layout_.rows[to_row].box;
@@ -53,7 +55,7 @@ class ArrowRouter {
     const auto lane =
         bypass_lane_by_source_row_.try_emplace(from_row, bypass_lane_by_source_row_.size())
             .first->second;
-    const double x = -kBypassLaneSpacing * static_cast<double>(lane % 4 + 1);
+    const double x = -kBypassLaneSpacing * static_cast<double>(lane + 1);
     const Box& target = layout_.rows[to_row].box;
     const double end_y = target.centre().y - kCardClearance;
     append(route, Polyline{{x, route.back().y}, {x, end_y}, {target.x, end_y}});
@@ -225,15 +227,14 @@ Polyline route_edge(const TableLayout& layout, std::size_t from_card, std::size_
 
 void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
                             std::vector<DiagramConnection> connections) {
-  for (DiagramConnection& connection : connections)
-    layout.edges.push_back({std::move(connection), {}});
-  LinksByEndpoints links;
-  for (TableLayout::Edge& edge : layout.edges) {
-    if (edge.connection.kind == DiagramConnection::Kind::link) {
-      links[std::minmax(edge.connection.from_component, edge.connection.to_component)].push_back(
-          &edge);
-    }
+  for (DiagramConnection& connection : connections) {
+    if (connection.kind == DiagramConnection::Kind::link)
+      layout.edges.push_back({std::move(connection), {}});
   }
+  LinksByEndpoints links;
+  for (TableLayout::Edge& edge : layout.edges)
+    links[std::minmax(edge.connection.from_component, edge.connection.to_component)].push_back(
+        &edge);
   ArrowRouter arrows(layout);
   if (links.empty()) add_request_arrows(layout, topology, RequestHopFilter::all, arrows);
   if (hide_links_within_domains(topology, links))

@@ -17,7 +17,6 @@ constexpr double kMinKeyWidth = 540.0;
 constexpr double kKeySampleWidth = 56.0;
 constexpr double kKeyTextGap = 10.0;
 constexpr std::size_t kMaxSampleTextLength = 7;
-constexpr std::size_t kMaxGuestEntries = 6;
 
 class KeyBuilder {
  public:
@@ -107,11 +106,18 @@ class KeyBuilder {
   void add_guests() {
     const std::map<std::size_t, std::size_t> groups = first_group_by_component(topology_);
     std::set<std::string> families;
+    std::map<std::pair<bool, std::optional<std::size_t>>, std::size_t> entry_by_behaviour;
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
       const TopologyComponent& guest = topology_.components[c];
-      if (guest.candidate_hosts.empty() || families.size() == kMaxGuestEntries) continue;
+      if (guest.candidate_hosts.empty()) continue;
       const std::string family = name_without_numbering(guest.name);
       if (!families.insert(family).second) continue;
+      const auto [known, is_new] = entry_by_behaviour.try_emplace(
+          {is_pinned_to_host(guest), guest.scheduler_group}, entries_.size());
+      if (!is_new) {
+        ++entries_[known->second].other_family_count;
+        continue;
+      }
       const auto group = groups.find(c);
       add({.topic = KeyEntry::Topic::guests,
            .subject = c,

@@ -32,7 +32,13 @@ struct KeyEntry {
   std::optional<ReplicationStream> stream = {};
   Box text_box = {};
   Box box = {};
+  std::size_t other_family_count = 0;  ///< of guests that behave like `subject`
 };
+
+inline bool is_pinned_to_host(const TopologyComponent& guest) {
+  return guest.candidate_hosts.size() == 1 ||
+         (guest.spec->runs_on && !guest.spec->runs_on->moves.is(true));
+}
 
 /// Returns the key of `layout`, with its top left corner at `corner`.
 std::vector<KeyEntry> make_key(const Topology& topology, const TableLayout& layout, Point corner);

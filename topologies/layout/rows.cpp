@@ -4,8 +4,10 @@
 #include <deque>
 #include <map>
 #include <set>
+#include <span>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "topologies/layout/chips.hpp"
 #include "topologies/layout/connections.hpp"
 
@@ -44,6 +46,40 @@ std::vector<std::size_t> hop_counts_from_clients(const Topology& topology) {
     }
   }
   return distance;
+}
+
+using CallersByGroup = std::map<std::size_t, std::set<std::size_t>>;
+
+/// Puts each group below its callers, and near them (the first sweep of Sugiyama, Tagawa and Toda,
+/// IEEE Transactions on Systems, Man, and Cybernetics 11, 1981). Plain tiers keep their order.
+void arrange_in_layers(std::span<DiagramRowContents> rows, CallersByGroup& callers) {
+  if (std::ranges::none_of(rows, &DiagramRowContents::is_box)) return;
+  std::map<std::size_t, std::size_t> depths;
+  const auto depth_of = [&](std::size_t group, const auto& self) -> std::size_t {
+    if (!depths.emplace(group, 0).second) return depths[group];  // 0 breaks a cycle
+    std::size_t depth = 1;
+    for (const std::size_t caller : callers[group]) depth = std::max(depth, self(caller, self) + 1);
+    return depths[group] = depth;
+  };
+  // From the last group on, so that a cycle is cut at the call that leads back up.
+  for (auto row = rows.rbegin(); row != rows.rend(); ++row)
+    row->call_depth = depth_of(*row->group, depth_of);
+  std::map<std::size_t, std::vector<DiagramRowContents>> layers;
+  for (DiagramRowContents& row : rows) layers[row.call_depth].push_back(std::move(row));
+  std::map<std::size_t, double> offsets;  // from the middle of the layer
+  auto next = rows.begin();
+  for (auto& [depth, layer] : layers) {
+    sort_stably(layer, {}, [&](const DiagramRowContents& row) {
+      double mean = 0.0;
+      for (const std::size_t caller : callers[*row.group])
+        mean += offsets[caller] / static_cast<double>(callers[*row.group].size());
+      return std::pair(!row.is_box(), mean);
+    });
+    for (std::size_t i = 0; i < layer.size(); ++i)
+      offsets[*layer[i].group] =
+          static_cast<double>(i) - 0.5 * static_cast<double>(layer.size() - 1);
+    next = std::ranges::move(layer, next).out;
+  }
 }
 
 class RowAssigner {
@@ -97,49 +133,13 @@ class RowAssigner {
         group == row.group ? std::nullopt : std::optional(group), {}};
     const std::vector<ComponentOrGroupRef>& members =
         topology_.groups[group].members_across_shards();
-    std::set<std::size_t> hosts;
     for (const ComponentOrGroupRef member : members) {
-      if (member.is_group || !mark_placed_if_new(member.index)) continue;
-      (is_embedded_[member.index] ? row.guests : section.components).push_back(member.index);
-      if (!is_embedded_[member.index]) continue;
-      const std::vector<std::size_t>& candidates =
-          topology_.components[member.index].candidate_hosts;
-      hosts.insert(candidates.begin(), candidates.end());
-    }
-    for (const std::size_t host : hosts) {
-      if (!group_by_component_.contains(host) && mark_placed_if_new(host))
-        section.components.push_back(host);
+      if (!member.is_group && mark_placed_if_new(member.index))
+        (is_embedded_[member.index] ? row.guests : section.components).push_back(member.index);
     }
     if (!section.components.empty()) row.member_sections.push_back(std::move(section));
-    for (const std::size_t host : hosts) {
-      const auto pool = group_by_component_.find(host);
-      if (pool != group_by_component_.end() && host_pools_without_row_.erase(pool->second) > 0)
-        add_group_members(row, pool->second);
-    }
     for (const ComponentOrGroupRef member : members) {
       if (member.is_group) add_group_members(row, first_shard(topology_, member.index));
-    }
-  }
-
-  /// Finds the groups of hosts that take no requests themselves and run the guests of at most one
-  /// group. Such a group is drawn as a frame in the row of its guests.
-  void find_host_pools(const std::vector<std::size_t>& request_targets) {
-    group_by_component_ = first_group_by_component(topology_);
-    std::map<std::size_t, std::set<std::size_t>> guest_groups_by_pool;
-    for (std::size_t c = 0; c < is_embedded_.size(); ++c) {
-      if (!is_embedded_[c]) continue;
-      const auto group = group_by_component_.find(c);
-      for (const std::size_t host : topology_.components[c].candidate_hosts) {
-        if (!group_by_component_.contains(host)) continue;
-        std::set<std::size_t>& guest_groups = guest_groups_by_pool[group_by_component_[host]];
-        if (group != group_by_component_.end() && guest_groups.size() < 2)
-          guest_groups.insert(outermost_group(topology_, group->second));
-      }
-    }
-    for (const auto& [pool, guest_groups] : guest_groups_by_pool) {
-      if (guest_groups.size() < 2 && outermost_group(topology_, pool) == pool &&
-          !contains(request_targets, pool))
-        host_pools_without_row_.insert(pool);
     }
   }
 
@@ -150,16 +150,20 @@ class RowAssigner {
 
   void add_group_rows() {
     std::vector<std::size_t> order;
-    for (const RequestHop& hop : list_request_hops(topology_, kMaxDrawnHopsBetweenSteps))
-      add_unique(order, outermost_group(topology_, hop.to_group));
-    find_host_pools(order);
-    for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
-      if (g == first_shard(topology_, g) && !host_pools_without_row_.contains(g))
-        add_unique(order, outermost_group(topology_, g));
+    CallersByGroup callers;
+    for (const RequestHop& hop : list_request_hops(topology_, kMaxDrawnHopsBetweenSteps)) {
+      const std::size_t called = outermost_group(topology_, hop.to_group);
+      add_unique(order, called);
+      if (hop.from.is_group) callers[called].insert(outermost_group(topology_, hop.from.index));
     }
+    const auto first = std::ssize(rows_);
     for (const std::size_t group : order) add_group_row(group);
-    while (!host_pools_without_row_.empty())
-      add_group_row(host_pools_without_row_.extract(host_pools_without_row_.begin()).value());
+    arrange_in_layers(std::span(rows_.begin() + first, rows_.end()), callers);
+    for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
+      if (g != first_shard(topology_, g)) continue;
+      const std::size_t outer = outermost_group(topology_, g);
+      if (!contains(order, outer)) add_group_row(order.emplace_back(outer));
+    }
   }
 
   /// Adds each guest that is in no group to the row of its first host.
@@ -203,6 +207,14 @@ class RowAssigner {
   }
 
   void add_host_rows() {
+    std::vector<std::size_t> with_chips;
+    for (std::size_t guest = 0; guest < is_embedded_.size(); ++guest) {
+      for (const std::size_t host : topology_.components[guest].candidate_hosts) {
+        if (is_embedded_[guest] && mark_placed_if_new(host)) with_chips.push_back(host);
+      }
+    }
+    std::ranges::sort(with_chips);
+    add_row(rows_.end(), "hosts", with_chips);
     for (std::size_t r = 0; r < rows_.size(); ++r) {
       std::vector<std::size_t> hosts;
       for (const std::size_t guest : rows_[r].components()) {
@@ -219,8 +231,6 @@ class RowAssigner {
   const Topology& topology_;
   const std::vector<bool>& is_embedded_;
   std::vector<bool> is_component_placed_;
-  std::map<std::size_t, std::size_t> group_by_component_;  ///< the first group that lists it
-  std::set<std::size_t> host_pools_without_row_;
   std::vector<DiagramRowContents> rows_;
 };
 

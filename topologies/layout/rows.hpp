@@ -19,13 +19,17 @@ struct DiagramRowContents {
   std::optional<std::size_t> group;
   std::vector<MemberSection> member_sections;
   std::vector<std::size_t> guests = {};  ///< members that are drawn inside their hosts
+  std::size_t call_depth = 0;            ///< the longest chain of calls that leads to the group
+
+  /// True if all members are drawn in their hosts, so that the group is only a small box.
+  bool is_box() const { return group && member_sections.empty() && !guests.empty(); }
   /// Returns the components that have cards in this row, which excludes `guests`.
   std::vector<std::size_t> components() const;
 };
 
 /// Puts each component in one row. Clients come first, then groups in request order, then the rest.
 /// Network devices go above the groups behind them. A guest that `is_embedded` is drawn inside its
-/// host, which takes its place in the row. The hosts of other guests go below them.
+/// host. Hosts have rows of their own, below their guests.
 /// `is_embedded` is by component; if it is empty, no guest is embedded.
 std::vector<DiagramRowContents> assign_rows(const Topology& topology,
                                             std::vector<bool> is_embedded = {});

@@ -9,15 +9,19 @@
 #include "engine/base/stable_sort.hpp"
 #include "topologies/layout/columns.hpp"
 #include "topologies/layout/edge_routing.hpp"
+#include "topologies/layout/relation_routing.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kCardGap = 16.0;           // pixels between cards, and to the column border
-constexpr double kConnectedCardGap = 96.0;  // pixels; leaves room for the edge's label
+constexpr double kCardGap = 16.0;            // pixels between cards, and to the column border
+constexpr double kConnectedCardGap = 104.0;  // pixels; leaves room for the edge's label
 constexpr double kFramePadding = 12.0;
 constexpr double kRowGap = 32.0;
+constexpr double kLabelledRowGap = 56.0;
+constexpr double kBoxGap = 32.0;
+constexpr std::size_t kMaxBoxesPerLine = 6;
 constexpr double kColumnGap = 48.0;
 constexpr double kEmptyRowHeight = 56.0;
 constexpr double kCountLabelWidth = 48.0;             // the "× 24" label on a stack of cards
@@ -95,6 +99,7 @@ class TableLayoutBuilder {
     layout_.key = make_key(topology_, layout_, {0.0, layout_.bounds.bottom() + kCardGap});
     show_state(layout_, topology_, layout_.state);
     route_edges_and_arrows(layout_, topology_, std::move(connections_));
+    route_relations(layout_, topology_);
     compute_bounds();
     return std::move(layout_);
   }
@@ -237,7 +242,8 @@ class TableLayoutBuilder {
     layout_.rows.push_back({row.collapse_key, row.group, row.components(), {}});
     layout_.rows[r].has_cards = !row.member_sections.empty();
     append(layout_.rows[r].components, row.guests);
-    if (row.group || !row.guests.empty()) {
+    layout_.rows[r].is_box = row.is_box();
+    if (!row.is_box() && (row.group || !row.guests.empty())) {
       // The note of a sharded group, such as "128 shards × 3 copies", is the longest.
       const bool is_sharded = row.group && topology_.groups[*row.group].shard;
       const double title_width =
@@ -292,6 +298,9 @@ class TableLayoutBuilder {
         double& width = grid.vertical_strip ? strip_widths_[*grid.vertical_strip] : widest;
         width = std::max(width, framed_width(r, grid) + 2 * grid.side_margin);
       }
+    }
+    for (std::size_t r = 0; r < rows_.size(); r = end_of_line(r)) {
+      if (rows_[r].is_box()) widest = std::max(widest, line_width(r) - layout_.row_title_width);
     }
     std::vector<double> left_margins(vertical_strip_count_, 0.0);
     std::vector<double> right_margins(vertical_strip_count_, 0.0);
@@ -411,17 +420,50 @@ class TableLayoutBuilder {
         layout_.rows[r].has_cards ? Box{kCardGap, box.centre().y + 24, kMinCardWidth, kChipHeight}
                                   : Box{box.right() - kMinCardWidth - kCardGap,
                                         box.bottom() - kChipHeight - 4, kMinCardWidth, kChipHeight};
-    return bottom + kRowGap +
+    return bottom + (has_dependencies_ ? kLabelledRowGap : kRowGap) +
            (r == last_row_spanned_by_columns_ && is_spanned_by_columns(r)
                 ? kCardGap * (column_header_level_count() - 0.5)
                 : 0.0);
+  }
+
+  double box_width(std::size_t r) const {
+    return std::clamp(32.0 + estimate_text_width(rows_[r].collapse_key, 8.0), 128.0, 256.0);
+  }
+  /// Returns the row after the boxes that stand beside row `first`.
+  std::size_t end_of_line(std::size_t first) const {
+    const std::size_t limit = std::max(
+        kMaxBoxesPerLine, static_cast<std::size_t>(std::sqrt(static_cast<double>(rows_.size()))));
+    std::size_t end = first + 1;
+    while (end < std::min(rows_.size(), first + limit) && rows_[first].is_box() &&
+           rows_[end].is_box() && rows_[end].call_depth == rows_[first].call_depth)
+      ++end;
+    return end;
+  }
+  double line_width(std::size_t first) const {
+    double width = -kBoxGap;
+    for (std::size_t r = first; r < end_of_line(first); ++r) width += box_width(r) + kBoxGap;
+    return width;
+  }
+  /// Places a line of boxes, and returns the y of the next row. Arrows that fan out need room.
+  double place_boxes(std::size_t first, double y) {
+    const std::size_t end = end_of_line(first);
+    y += kFramePadding * static_cast<double>(end - first - 1);
+    double x = std::max(0.0, std::min(layout_.arrow_channel_x - line_width(first) / 2,
+                                      strips_right_edge_ - line_width(first)));
+    for (std::size_t r = first; r < end; x += box_width(r++) + kBoxGap) {
+      layout_.rows[r].box = {x, y, box_width(r), kEmptyRowHeight};
+      layout_.rows[r].unplaced_guests_box = {x, y + kEmptyRowHeight + 2, kMinCardWidth,
+                                             kChipHeight};
+    }
+    return y + kEmptyRowHeight + (has_dependencies_ ? kLabelledRowGap : kRowGap + kCardGap / 2);
   }
 
   /// Places all rows, and returns the y below the last.
   double place_rows() {
     layout_.nested_groups.clear();
     double y = 0.0;
-    for (std::size_t r = 0; r < rows_.size(); ++r) y = place_row(r, y);
+    for (std::size_t r = 0; r < rows_.size(); r = end_of_line(r))
+      y = rows_[r].is_box() ? place_boxes(r, y) : place_row(r, y);
     return y;
   }
 
@@ -518,6 +560,12 @@ class TableLayoutBuilder {
     for (const Polyline& arrow : layout_.request_arrows) {
       for (const Point& point : arrow) left = std::min(left, point.x);
     }
+    for (const TableLayout::RelationArrow& arrow : layout_.relation_arrows) {
+      Box box = arrow.label;
+      for (const Point& point : arrow.route) box = enclosing_box(box, {point.x, point.y, 0.0, 0.0});
+      add(box);
+      left = std::min(left, box.x);
+    }
     layout_.bounds = {left, 0.0, right - left, bottom};
   }
 
@@ -525,6 +573,7 @@ class TableLayoutBuilder {
   std::vector<bool> is_embedded_;
   const std::set<std::string>& expanded_row_column_keys_;
   bool can_collapse_;
+  bool has_dependencies_ = !list_dependencies(topology_).empty();
   std::vector<DiagramRowContents> rows_;
   DomainColumnAssignment columns_;
   std::vector<DiagramConnection> connections_;

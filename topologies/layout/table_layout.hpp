@@ -45,6 +45,7 @@ struct TableLayout {
     bool is_collapsible = false;   ///< unless expanded, similar components share one card
     bool has_cards = false;        ///< false if the group's members are all drawn in other rows
     Box unplaced_guests_box = {};  ///< for the row's guests while they have no host
+    bool is_box = false;  ///< see `DiagramRowContents::is_box`; such rows stand side by side
   };
   /// The frame of a group that is a member of the row's group.
   struct NestedGroupFrame {
@@ -65,6 +66,14 @@ struct TableLayout {
     bool is_hidden = false;  ///< an arrow or another edge already shows this connection
   };
 
+  /// An arrow from a group stands for the same relation of each of its members.
+  struct RelationArrow {
+    Relation relation;
+    Polyline route;
+    Box label = {};  ///< empty for a call, and if there is no room
+  };
+
+  std::vector<RelationArrow> relation_arrows;  ///< dependencies, and the calls from and to boxes
   std::vector<ComponentCard> cards;
   std::vector<Row> rows;
   std::vector<NestedGroupFrame> nested_groups;

@@ -23,8 +23,8 @@ types:
     failures: {cut: {mttf: 180d, mttr: 4h}}
 
 domains:
-  first:  {failures: {lost: {mttf: 10y, mttr: 1d}}}
-  second: {failures: {lost: {mttf: 10y, mttr: 1d}}}
+  first:  {title: First site, failures: {lost: {mttf: 10y, mttr: 1d}}}
+  second: {title: Second site, failures: {lost: {mttf: 10y, mttr: 1d}}}
 
 components:
   application: {kind: client}

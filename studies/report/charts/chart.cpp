@@ -19,6 +19,7 @@ Json csv_cell_for_axis_value(const ChartAxis& axis, double value) {
 }  // namespace
 
 bool Chart::empty() const {
+  if (!cells.empty()) return false;
   const auto no_points = [](const LineSeries& line) { return line.points.empty(); };
   const auto no_bars = [](const BarSeries& b) { return b.bars.empty(); };
   const auto no_dots = [](const DotAndWhiskerSeries& d) { return d.dots.empty(); };
@@ -29,6 +30,11 @@ bool Chart::empty() const {
 
 std::string format_chart_csv(const Chart& chart) {
   std::string out = format_csv_line({"series", "x", "y", "low", "high"});
+  for (const HeatCell& cell : chart.cells) {
+    out +=
+        format_csv_line({csv_cell_for_axis_value(chart.y, cell.y),
+                         csv_cell_for_axis_value(chart.x, cell.x), cell.value, nullptr, nullptr});
+  }
   for (const LineSeries& line : chart.lines) {
     for (const LineSeries::Point& p : line.points) {
       out += format_csv_line({line.name, csv_cell_for_axis_value(chart.x, p.x),

@@ -104,6 +104,15 @@ struct ReferenceLine {
   bool is_vertical = false;
 };
 
+/// A cell of a heat map, at two category indices.
+struct HeatCell {
+  double x = 0.0;
+  double y = 0.0;
+  double value = 0.0;
+  double heat = 0.0;  ///< 0 for the best value, 1 for the worst
+  std::string label = {};
+};
+
 struct Chart {
   std::string file_stem;  ///< default file name without extension: "downtime"
   std::string title;
@@ -115,6 +124,7 @@ struct Chart {
   std::vector<LineSeries> lines;
   std::vector<DotAndWhiskerSeries> dot_series;
   std::vector<ReferenceLine> reference_lines;
+  std::vector<HeatCell> cells = {};  ///< drawn only by gui/charts
   bool empty() const;
 };
 

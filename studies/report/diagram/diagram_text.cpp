@@ -42,14 +42,15 @@ std::string explain_acknowledgements(const StreamLabel& label, const Localiser& 
                     label.needed, label.out_of);
 }
 
-std::vector<std::string> explain_guests(const Topology& topology, const TopologyComponent& guest,
+std::vector<std::string> explain_guests(const Topology& topology, const KeyEntry& entry,
                                         const Localiser& i18n) {
-  const std::string where =
-      i18n("{}: runs on the host in which it is drawn",
-           truncate_text(name_without_numbering(guest.name), kMaxNameWidthInKey));
-  const bool is_pinned = guest.candidate_hosts.size() == 1 ||
-                         (guest.spec->runs_on && !guest.spec->runs_on->moves.is(true));
-  if (is_pinned) {
+  const TopologyComponent& guest = topology.components[entry.subject];
+  const std::string name = truncate_text(name_without_numbering(guest.name), kMaxNameWidthInKey);
+  const std::string where = entry.other_family_count == 0
+                                ? i18n("{}: runs on the host in which it is drawn", name)
+                                : i18n("{} and {} more: each runs on the host in which it is drawn",
+                                       name, entry.other_family_count);
+  if (is_pinned_to_host(guest)) {
     return {where, i18n("If that host fails, it waits for the host to return")};
   }
   if (!guest.scheduler_group) {
@@ -188,7 +189,7 @@ std::vector<std::string> key_lines(const Topology& topology, const KeyEntry& ent
     case KeyEntry::Topic::acknowledgements:
       return {explain_acknowledgements(entry.label, i18n)};
     case KeyEntry::Topic::guests:
-      return explain_guests(topology, topology.components[entry.subject], i18n);
+      return explain_guests(topology, entry, i18n);
     case KeyEntry::Topic::copies:
       return explain_copies(topology.groups[entry.subject], entry, i18n);
     case KeyEntry::Topic::absent:

@@ -7,6 +7,7 @@
 #include "studies/report/diagram/diagram_state.hpp"
 #include "studies/report/diagram/diagram_text.hpp"
 #include "studies/report/format/markup.hpp"
+#include "topologies/layout/relation_routing.hpp"
 #include "topologies/layout/table_layout.hpp"
 
 namespace nines::report {
@@ -89,7 +90,9 @@ class TopologySvgWriter {
                     const DowntimeAttribution& attribution, Language language)
       : topology_(topology), layout_(layout), attribution_(attribution), i18n_(language) {}
 
-  std::string elements() const { return areas() + edges() + streams() + cards() + roles() + key(); }
+  std::string elements() const {
+    return areas() + edges() + streams() + cards() + roles() + relations() + key();
+  }
 
  private:
   double share_of(const std::vector<std::size_t>& components) const {
@@ -102,17 +105,57 @@ class TopologySvgWriter {
     return share;
   }
 
+  static std::string shaded(double share, const std::string& elements) {
+    return fmt::format(R"(<g class="s{}">{}</g>)", heat_level_of_share(share), elements);
+  }
+
+  std::string group_box(const nines::TableLayout::Row& row) const {
+    const double share = attribution_.total_share_involving(row.components).share.value;
+    const Point at{row.box.x + 12, row.box.centre().y};
+    std::string note = describe_redundancy(topology_.groups[*row.group], i18n_);
+    if (share >= 0.01) note += ": " + i18n_.rounded_percent(share);
+    return shaded(share, rounded_box(row.box, "", 8) +
+                             diagram_label({at.x, at.y - 10}, truncate_text(row.collapse_key, 28),
+                                           R"(font-weight="700")") +
+                             diagram_label({at.x, at.y + 9}, note, R"(class="small")"));
+  }
+
+  std::string relations() const {
+    std::string lines, labels;
+    for (const auto& [relation, route, label] : layout_.relation_arrows) {
+      lines += svg_polyline(
+          route,
+          fmt::format(R"x(marker-end="url(#head)"{})x",
+                      relation.kind == Relation::Kind::calls ? "" : R"( stroke-dasharray="2 3")"));
+      if (label.width == 0) continue;
+      labels += rounded_box(label, "inner") +
+                diagram_label({label.centre().x, label.centre().y - 1},
+                              i18n_.in_context("relation")(relation_label(relation.kind)),
+                              R"(class="centred")");
+    }
+    return lines + labels;
+  }
+
   std::string areas() const {
     std::string out;
     for (const nines::TableLayout::Column& column : layout_.columns) {
       const double share = attribution_.total_share_involving(column.domains).share.value;
-      out += rounded_box(column.box, column.nesting_depth % 2 == 0 ? "place" : "inner") +
-             diagram_label({column.box.x + 12, column.box.y + 18},
-                           name_with_count(column.name, column.domains.size()) +
-                               (share < 0.01 ? "" : ": " + i18n_.rounded_percent(share)));
+      const Box header{column.box.x, column.box.y, column.box.width, kColumnHeaderHeight - 4};
+      const std::string name = name_with_count(column.name, column.domains.size());
+      const Point at{header.x + 12, header.centre().y};
+      out += rounded_box(column.box, column.nesting_depth % 2 == 0 ? "place" : "inner");
+      out += share < 0.01
+                 ? diagram_label(at, name)
+                 : shaded(share, rounded_box(header, "") +
+                                     diagram_label(at, name + ": " + i18n_.rounded_percent(share),
+                                                   R"(class="name")"));
     }
     for (const nines::TableLayout::Row& row : layout_.rows) {
       const double y = row.box.centre().y;
+      if (row.is_box) {
+        out += group_box(row);
+        continue;
+      }
       if (row.group) {
         out += rounded_box(row.box, "", 8) +
                diagram_label({16, y - 10}, truncate_text(row.collapse_key, 22), R"(class="name")") +
@@ -145,9 +188,7 @@ class TopologySvgWriter {
     for (const Polyline& route : layout_.request_arrows)
       out += svg_polyline(route, R"x(marker-end="url(#head)")x");
     for (const nines::TableLayout::Edge& edge : layout_.edges) {
-      const bool is_link = edge.connection.kind == DiagramConnection::Kind::link;
-      if (!edge.is_hidden)
-        out += svg_polyline(edge.route, is_link ? "" : R"(stroke-dasharray="1 3")");
+      if (!edge.is_hidden) out += svg_polyline(edge.route, "");
     }
     for (const DowntimeAttribution::ComponentPair& pair :
          first_n(attribution_.two_component_cut_sets, 1)) {

@@ -103,7 +103,12 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
   std::vector<std::string> undecided;
   bool has_range = false;
   bool has_load = false;
-  for (const InputAssumption& a : p.purchase.assumptions) {
+  std::vector<const InputAssumption*> by_influence;
+  by_influence.reserve(p.purchase.assumptions.size());
+  for (const InputAssumption& a : p.purchase.assumptions) by_influence.push_back(&a);
+  sort_stably(by_influence, std::greater<>(), &InputAssumption::influence);
+  for (const InputAssumption* const input : by_influence) {
+    const InputAssumption& a = *input;
     if (a.is_open()) open.push_back(p.assumption_name(a));
     tried += a.was_sensitivity_tested ? 1 : 0;
     decisive += p.purchase.find_tipping_point(a) != nullptr ? 1 : 0;

@@ -85,6 +85,7 @@ const std::map<std::string_view, KeyLabel> kKeyLabels{
     {"connect_timeout", "connection timeout"},
     {"retries", "retries"},
     {"delay", "delay"},
+    {"down", "time to detect a failure"},
     {"latency", "latency"},
     {"bandwidth", "bandwidth"},
     {"detection", "detection"},

@@ -80,6 +80,7 @@ std::optional<std::string> common_level_phrase(const Localiser& i18n, const Fact
   static const PhraseTable kReplicationModes{
       {"synchronous", "synchronous {}replication"},
       {"asynchronous", "asynchronous {}replication"},
+      {"in sync set", "{}replication to an in-sync set"},
       {"as drawn", "{}replication as drawn"},
       {"semi synchronous", "semi-synchronous {}replication"}};
   const std::string factor = factor_text(setting);

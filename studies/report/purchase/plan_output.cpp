@@ -96,9 +96,9 @@ std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessme
 }
 
 std::string overload_text(const OverloadCause& cause) {
-  if (cause.failures_to_overload == 1) return "overloaded when one server is down";
+  if (cause.failures_to_overload == 1) return "overloaded when one component is down";
   if (cause.failures_to_overload > 1)
-    return fmt::format("overloaded when {} servers are down", cause.failures_to_overload);
+    return fmt::format("overloaded when {} components are down", cause.failures_to_overload);
   if (!cause.bottleneck) return "too little capacity for its load";
   return "too little capacity: " + cause.bottleneck->describe();
 }

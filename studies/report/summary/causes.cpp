@@ -141,13 +141,14 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string component = trigger.has_element_as_subject() ? trigger.subject : "";
     const std::string category_text = cause_category_label(context, service, cause.category);
     const bool is_component_failure = category_text.empty() && similar.is_component(component);
-    // A user-defined category may be a phrase ("hangs of pods"); append "failures" only to a word.
-    const bool is_one_word = cause.category.name.find(' ') == std::string::npos;
+    // A user-defined category may be "hangs of pods" or "lost"; append "failures" only to a noun.
+    const bool is_noun =
+        cause.category.name.find(' ') == std::string::npos && cause.category.name != "lost";
     const std::string word = failure_mode_word(i18n, cause.category.name);
-    const std::string mode = !category_text.empty()                  ? category_text
-                             : !is_component_failure || !is_one_word ? word
-                             : cause.category.name == "provider"     ? i18n("{} outages", word)
-                                                                     : i18n("{} failures", word);
+    const std::string mode = !category_text.empty()              ? category_text
+                             : !is_component_failure || !is_noun ? word
+                             : cause.category.name == "provider" ? i18n("{} outages", word)
+                                                                 : i18n("{} failures", word);
     const bool names_work = detail == TriggerDetail::component && !category_text.empty() &&
                             trigger.kind == Cause::Kind::maintenance;
     const auto label_for = [&](const std::string& subject) {

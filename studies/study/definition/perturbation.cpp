@@ -20,20 +20,6 @@ std::string scale_leading_number(const std::string& text, double multiplier) {
   return fmt::format("{:.12g}{}", value * multiplier, text.substr(number_length));
 }
 
-/// Multiplies each duration in the text of a distribution. Shape parameters are unchanged.
-std::string scale_durations(const std::string& text, double multiplier) {
-  static const std::regex duration_pattern("(^|[ =(])([0-9.]+(e[-+]?[0-9]+)? ?[a-zµ]+)(?=$|[ )])");
-  std::string out;
-  std::size_t copied = 0;
-  for (std::sregex_iterator it(text.begin(), text.end(), duration_pattern), end; it != end; ++it) {
-    if (!parse_quantity(it->str(2), Dimension::duration).value) continue;
-    const auto begin = static_cast<std::size_t>(it->position(2));
-    out += text.substr(copied, begin - copied) + scale_leading_number(it->str(2), multiplier);
-    copied = begin + static_cast<std::size_t>(it->length(2));
-  }
-  return out + text.substr(copied);
-}
-
 /// Replaces scalars by path, since all values of a catalogue entry share one source position.
 void replace_scalars_by_path(YamlValue& node, const std::string& path,
                              const std::map<std::string, std::string>& texts) {
@@ -52,6 +38,19 @@ std::string path_with_range_wildcard(const std::string& path) {
   const std::size_t open = path.find('[');
   const std::size_t close = path.find(']', open);
   return close == std::string::npos ? path : path.substr(0, open) + "*" + path.substr(close + 1);
+}
+
+std::string scale_durations(const std::string& text, double multiplier) {
+  static const std::regex duration_pattern("(^|[ =(])([0-9.]+(e[-+]?[0-9]+)? ?[a-zµ]+)(?=$|[ )])");
+  std::string out;
+  std::size_t copied = 0;
+  for (std::sregex_iterator it(text.begin(), text.end(), duration_pattern), end; it != end; ++it) {
+    if (!parse_quantity(it->str(2), Dimension::duration).value) continue;
+    const auto begin = static_cast<std::size_t>(it->position(2));
+    out += text.substr(copied, begin - copied) + scale_leading_number(it->str(2), multiplier);
+    copied = begin + static_cast<std::size_t>(it->length(2));
+  }
+  return out + text.substr(copied);
 }
 
 std::string path_of_series(const std::string& path) {

@@ -21,6 +21,9 @@ std::string path_of_series(const std::string& path);
 /// Returns `path` with its first name range, such as "[1..4]", replaced by "*".
 std::string path_with_range_wildcard(const std::string& path);
 
+/// Multiplies each duration in the text of a distribution. Shape parameters are unchanged.
+std::string scale_durations(const std::string& text, double multiplier);
+
 /// Returns null if `input` has no range.
 const UncertaintyRange* find_uncertainty_range(const Topology& topology,
                                                const NumericModelInput& input);

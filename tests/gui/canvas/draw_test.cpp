@@ -335,7 +335,7 @@ TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
   EXPECT_EQ(document().path(), path);
   EXPECT_FALSE(start.isVisible());
   for (const auto& [button_name, page] :
-       {std::pair("begin-page-lessons", 5), std::pair("begin-new", 0)}) {
+       {std::pair("begin-page-lessons", 6), std::pair("begin-new", 0)}) {
     w.workspace().show_start_page();
     start.findChild<QAbstractButton*>(button_name)->click();
     EXPECT_FALSE(start.isVisible()) << button_name;

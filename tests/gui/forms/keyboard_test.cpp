@@ -29,7 +29,7 @@ services:
 
 QStringList key_path_of(const QTreeWidgetItem* row) {
   QStringList keys;
-  for (; row != nullptr; row = row->parent()) keys.prepend(row->text(0));
+  for (; row != nullptr; row = row->parent()) keys.prepend(key_of_row(*row));
   return keys;
 }
 

@@ -255,7 +255,7 @@ TEST_F(PurchasePlanning, SynchronousReplicationIsChosenOnlyIfLostWritesCostMoreT
   click("plan-inputs");
   type("lost write", "10");  // 4,000 USD a year
   find_cheapest();
-  EXPECT_EQ(chosen_design_labels(), "2 synchronous;");
+  EXPECT_EQ(chosen_design_labels(), "2 in_sync_set;");
   EXPECT_EQ(upfront_cost_of_choice(), 4000);
 }
 

@@ -65,7 +65,7 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
 
   // A server is down over 2 h a year. One alone misses the objective, and so does a synchronous
   // pair, which needs both. An asynchronous pair loses 5 years × 132 writes × 50 USD = 33,000 USD,
-  // which is more than a third server and synchronous replication cost.
+  // which is more than an in-sync set costs, which goes on without a failed replica.
   click_tab("Plan");
   type("buy db", "4,000");
   type("run db", "50");
@@ -74,16 +74,16 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
   type("buy replication groups.db", "3000");
   find_cheapest();
 
-  ASSERT_EQ(chosen_design_labels(), "3 synchronous;");
+  ASSERT_EQ(chosen_design_labels(), "2 in_sync_set;");
   const PurchaseAnalysis& purchase = *window().plan_page().purchase_analysis();
   EXPECT_TRUE(purchase.is_conclusive);
-  EXPECT_EQ(visible<QTableWidget>("planned-designs").rowCount(), 5);
+  EXPECT_EQ(visible<QTableWidget>("planned-designs").rowCount(), std::ssize(purchase.designs));
   const double server_cost = 4000 + 60 * 50;
-  EXPECT_NEAR(purchase.designs.at(*purchase.chosen_index).costs.total.value, 3 * server_cost + 3000,
+  EXPECT_NEAR(purchase.designs.at(*purchase.chosen_index).costs.total.value, 2 * server_cost + 3000,
               330);
-  const CandidateDesign& runner_up = purchase.designs.at(purchase.runner_up_index.value());
-  EXPECT_EQ(runner_up.factor_settings.at(0).level_label, "2 asynchronous");
-  EXPECT_NEAR(runner_up.costs.total.value, 2 * server_cost + 5 * 50 * kLostWritesPerYear, 1650);
+  const CandidateDesign& today = purchase.designs.front();
+  EXPECT_EQ(today.factor_settings.at(0).level_label, "2 asynchronous");
+  EXPECT_NEAR(today.costs.total.value, 2 * server_cost + 5 * 50 * kLostWritesPerYear, 1650);
 
   save_report_as(path_in_home("purchase.html"));
   const QString report =
@@ -91,12 +91,13 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
           .toPlainText()
           .replace(QChar(0xA0), ' ');
   const QString headline = window().plan_page().painted_summary().screen_reader_texts().front();
-  EXPECT_TRUE(
-      QString(headline).replace(QChar(0xA0), ' ').contains("3 db with synchronous replication"))
+  EXPECT_TRUE(QString(headline)
+                  .replace(QChar(0xA0), ' ')
+                  .contains("2 db with replication to an in-sync set"))
       << to_utf8(headline);
   for (const QString& text :
-       {QString("3 db with synchronous replication"), QString("asynchronous replication"),
-        QString("99.99 %"), QString("15,000 USD"), QString("24,000 USD"), QString("Signature")})
+       {QString("2 db with replication to an in-sync set"), QString("asynchronous replication"),
+        QString("99.99 %"), QString("11,000 USD"), QString("17,000 USD"), QString("Signature")})
     EXPECT_TRUE(report.contains(text)) << to_utf8(text);
 }
 

@@ -16,10 +16,10 @@ from problems import YEAR_H, Problem
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 IS_LONG = "NINES_LONG" in os.environ
 EXAMPLES_WITH_SPOF = """one-server san-hidden-spof aws-managed-services backup-3-2-1
-backup-never-tried backup-on-site backup-tried checkout expired-certificate haproxy-backup-database
+backup-on-site checkout expired-certificate haproxy-backup-database
 kubernetes-stateful-set l4-switch-pair memcached nginx-passive order-queue rabbitmq-pause-minority
-raid-1 raid-5 raid-6 rds-multi-az redis-min-replicas security-incidents spanning-tree spof-moved
-three-replicas-across-zones two-racks-shared-power two-regions two-sites-asynchronous
+raid-1 raid-5 raid-6 rds-multi-az redis-min-replicas security-incidents spof-moved
+three-replicas-across-zones two-racks-shared-power two-sites-asynchronous
 two-sites-synchronous ups-and-generator vsphere-ha zfs-raidz2""".split()
 
 RACKS = """nines: 1
@@ -61,6 +61,20 @@ services:
 objectives: {availability: 99.9 %}
 """
 
+SMALL_SERVERS = """nines: 1
+types:
+  small: {capacity: 100/s, cost: {run: 1000 USD/y}, failures: {crash: {mttf: 1y, mttr: 4h}}}
+  large: {like: small, capacity: 500/s, cost: {run: 2500 USD/y}}
+components:
+  users: {kind: client}
+  web-[1..6]: {kind: node, type: small}
+groups:
+  web: {policy: active_active, members: web-*}
+services:
+  shop: {from: users, through: web, workload: {reads: 450/s}, serves_at_least: 100 %}
+objectives: {availability: 99.99 %}
+"""
+
 
 def with_type(text, entry):
     return text.replace("domains:", f"  {entry}\ndomains:")
@@ -100,7 +114,7 @@ class Plan(CommandTest):
     def test_a_part_without_a_price_is_named_and_not_bought(self):
         result = self.plan(RACKS.replace("cost: {buy: 5000 USD, owned: 2}, ", ""))
         self.assertIsNone(result["chosen"])
-        self.assertIn("web-3", result["search"]["unpriced"])
+        self.assertIn("web", result["search"]["unpriced"])
 
     def test_the_cheapest_design_without_a_spof_is_shown_too(self):
         result = self.plan(DATABASE.replace("99.9 %", "99 %"))
@@ -110,6 +124,13 @@ class Plan(CommandTest):
     def test_a_listed_type_replaces_the_one_that_it_is_like(self):
         self.assertIn("use cheap for", self.steps(
             with_type(DATABASE, "cheap: {like: server, cost: {run: 700 USD/y}}")))
+
+    def test_fewer_large_servers_replace_small_ones(self):
+        self.assertIn("use large for", self.steps(SMALL_SERVERS))
+
+    def test_an_in_sync_set_saves_writes_without_a_third_member(self):
+        self.assertEqual(self.steps(DATABASE + "costs: {lost_write: 100 USD}\n"),
+                         "replicate db to an in-sync set")
 
     def test_a_witness_in_an_empty_site_is_cheaper_than_a_third_member(self):
         text = with_type(DATABASE, "witness: {like: server, cost: {run: 50 USD/y}}")

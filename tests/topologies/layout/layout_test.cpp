@@ -106,7 +106,7 @@ TEST(TableLayout, OrdersRowsAlongTheRequestPath) {
             "web-2 web-4 / db-1 db-2");
   // Pods are drawn inside their hosts, so they have no row.
   EXPECT_EQ(card_names_by_row("kubernetes-autoscaling"),
-            "users / worker-1 worker-2 worker-3 worker-4 worker-5 worker-6 worker-7 worker-8");
+            "users /  / worker-1 worker-2 worker-3 worker-4 worker-5 worker-6 worker-7 worker-8");
 }
 
 TEST(TableLayout, HidesLinksWithinARack) {

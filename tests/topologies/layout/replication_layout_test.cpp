@@ -191,9 +191,9 @@ TEST(RowLayout, GivesNodesThatSeveralGroupsShareARowOfTheirOwn) {
 }
 
 TEST(RequestArrowLayout, ThinsOutTheArrowsBetweenTwoWideSteps) {
-  EXPECT_EQ(compute_table_layout(*load_pods_on_shared_nodes(3)).request_arrows.size(), 3U + 3 * 3);
+  EXPECT_EQ(compute_table_layout(*load_pods_on_shared_nodes(3)).relation_arrows.size(), 3U + 3 * 3);
   const LazilyCompiledTopologyPtr wide = load_pods_on_shared_nodes(20);
-  EXPECT_EQ(compute_table_layout(*wide).request_arrows.size(), 20U + 20 + 19);
+  EXPECT_EQ(compute_table_layout(*wide).relation_arrows.size(), 20U + 20 + 19);
   EXPECT_EQ(list_request_hops(*wide).size(), 20U + 20 * 20);
 }
 

@@ -27,6 +27,7 @@ void describe_group_steps(const Topology& from, const Topology& to, std::vector<
     if (modes.size() == 1 && modes != replication_modes(from, *old)) {
       if (modes[0] == "synchronous") steps.push_back({"replicate {} synchronously", name});
       if (modes[0] == "asynchronous") steps.push_back({"replicate {} asynchronously", name});
+      if (modes[0] == "in_sync_set") steps.push_back({"replicate {} to an in-sync set", name});
     }
     if (group.quorum_witness && !old->quorum_witness)
       steps.push_back(

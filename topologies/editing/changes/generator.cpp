@@ -208,7 +208,7 @@ void ChangeGenerator::add_safeguards(const Topology& design, const Tier& tier,
                                      std::vector<ChangeSteps>& changes) const {
   const TopologyGroup& group = *tier.group;
   const std::vector<std::string> modes = replication_modes(design, group);
-  for (const std::string mode : {"asynchronous", "synchronous"}) {
+  for (const std::string mode : {"asynchronous", "synchronous", "in_sync_set"}) {
     if (!modes.empty() && modes != std::vector{mode})
       changes.push_back({{StepKind::set_mode, tier.name, mode}});
   }
@@ -382,7 +382,7 @@ std::string ChangeGenerator::fingerprint(const Topology& design, const ChangeSte
       tier_by_member[member->name] = tier.name;
     if (tier.group == nullptr) continue;
     parts.insert(fmt::format("{} {} {}", tier.name, tier.group->backup_keepers.size(),
-                             contains(replication_modes(design, *tier.group), "synchronous")));
+                             join(replication_modes(design, *tier.group), "/")));
   }
   std::map<std::string, std::map<std::string, int>> counts_by_domain;
   const auto count = [&](const TopologyComponent& c, const std::string& domain, int change) {

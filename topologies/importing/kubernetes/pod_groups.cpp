@@ -54,6 +54,10 @@ class PodGroupWriter {
     for (const Dependency& dependency : model.cluster->dependencies) {
       for (const std::size_t w : model.cluster->services[dependency.service].workloads)
         first_callers_.try_emplace(w, &dependency);
+      services_by_caller_.emplace(dependency.workload, dependency.service);
+    }
+    for (const PodGroup& group : model.paths.groups) {
+      for (const std::size_t w : group.workloads) group_by_workload_.try_emplace(w, &group);
     }
   }
 
@@ -66,6 +70,8 @@ class PodGroupWriter {
         entry.settings.emplace_back(
             "detection", format_flow_map({{"health_check", format_health_check(group)}}));
       }
+      if (const std::vector<std::string> called = called_by(group); !called.empty())
+        entry.settings.emplace_back("calls", "[" + join(called, ", ") + "]");
       entry.comment = describe(group);
       draft.custom_groups.push_back(std::move(entry));
     }
@@ -130,6 +136,20 @@ class PodGroupWriter {
     return differences.size() == 1 ? "*probe" : format_flow_map(differences);
   }
 
+  std::vector<std::string> called_by(const PodGroup& caller) const {
+    std::vector<std::string> called;
+    for (const std::size_t w : caller.workloads) {
+      for (auto [call, end] = services_by_caller_.equal_range(w); call != end; ++call) {
+        for (const std::size_t target : model_.cluster->services[call->second].workloads) {
+          const auto group = group_by_workload_.find(target);
+          if (group != group_by_workload_.end() && group->second != &caller)
+            add_unique(called, names_.group(group->second->workloads));
+        }
+      }
+    }
+    return called;
+  }
+
   std::string describe(const PodGroup& group) const {
     std::vector<std::string> notes;
     if (const auto caller = first_callers_.find(group.workloads.front());
@@ -150,6 +170,8 @@ class PodGroupWriter {
 
   const SystemModel& model_;
   const TopologyNames& names_;
+  std::multimap<std::size_t, std::size_t> services_by_caller_;
+  std::map<std::size_t, const PodGroup*> group_by_workload_;
   std::map<WorkloadSet, std::string> budgets_;              ///< those not yet written
   std::map<std::size_t, const Dependency*> first_callers_;  ///< by the workload that is called
 

@@ -1,0 +1,134 @@
+// `ShortPropertyForm`: the failure modes of one component, or of all members of a group.
+#include <algorithm>
+
+#include <QGridLayout>
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "gui/forms/short_property_form.hpp"
+#include "gui/style/formatting.hpp"
+#include "gui/style/style.hpp"
+#include "topologies/editing/changes/tiers.hpp"
+
+namespace nines::gui {
+namespace {
+
+/// Returns the first of `keys` that the failure mode sets explicitly, or else the first key.
+std::string first_explicitly_set_key(const Settings& mode,
+                                     std::initializer_list<const char*> keys) {
+  const auto it =
+      std::ranges::find_if(keys, [&](const char* key) { return mode.is_explicit(key); });
+  return it == keys.end() ? *keys.begin() : *it;
+}
+
+QString format_mean(const Settings& mode, const std::string& key) {
+  if (!mode.is_explicit(key)) return {};
+  const Setting& setting = mode.at(key);
+  const auto* const distribution = std::get_if<DistributionPtr>(&setting.value);
+  if (distribution == nullptr || !*distribution) {
+    return key.starts_with("mtt") ? to_qstring(setting.source_text)
+                                  : field_label(key) + " " + to_qstring(setting.source_text);
+  }
+  return format_duration((*distribution)->mean()).section(QChar(0x00A0), 0, is_korean_ui() ? 0 : 1);
+}
+
+const Settings* find_failure_mode(const TopologyComponent& component, const std::string& name) {
+  for (const TableEntry& mode : component.source->table("failures")) {
+    if (mode.name.name == name) return &mode.settings;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+std::vector<std::string> ShortPropertyForm::members_sharing(const KeyPath& path) const {
+  std::vector<std::string> names;
+  const Topology& topology = document_.displayed_topology();
+  if (path.size() < 3 || path[0] != "groups" || (path[2] != "failures" && path[2] != "capacity"))
+    return names;
+  const auto group = std::ranges::find(topology.groups, path[1], &TopologyGroup::declared_name);
+  if (group == topology.groups.end()) return names;
+  for (const ComponentOrGroupRef member : group->members_across_shards())
+    names.push_back(topology.name_of(member));
+  return names;
+}
+
+std::vector<KeyPath> ShortPropertyForm::paths_of_field(const KeyPath& path) const {
+  std::vector<KeyPath> paths;
+  for (const std::string& member : members_sharing(path)) {
+    paths.push_back(path);
+    paths.back()[0] = "components";
+    paths.back()[1] = member;
+  }
+  return paths.empty() ? std::vector<KeyPath>(1, path) : paths;
+}
+
+/// Members that fail in different ways, such as mains and a generator, are edited one by one.
+void ShortPropertyForm::add_group_failure_rows(const TopologyGroup& group) {
+  const Topology& topology = document_.displayed_topology();
+  const std::vector<ComponentOrGroupRef>& members = group.members_across_shards();
+  if (members.size() < 2 || std::ranges::any_of(members, &ComponentOrGroupRef::is_group)) return;
+  const TopologyComponent& first = topology.components[members.front().index];
+  const auto name_of_mode = [](const FailureSpec& mode) { return mode.name.name; };
+  const auto has_same_modes = [&](ComponentOrGroupRef member) {
+    const TopologyComponent& other = topology.components[member.index];
+    return other.source && other.is_network_node() &&
+           std::ranges::is_permutation(other.failure_modes(), first.failure_modes(), {},
+                                       name_of_mode, name_of_mode);
+  };
+  if (std::ranges::all_of(members, has_same_modes))
+    add_failure_rows(first, {"groups", group.declared_name()});
+}
+
+void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
+  add_section_title(component.failure_modes().empty() ? tr("No failure modes")
+                                                      : tr("Failure modes"));
+  const int header_row = grid_->rowCount();
+  for (int column = 1; column <= 2 && !component.failure_modes().empty(); ++column) {
+    auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+    caption->setText(column == 1 ? tr("MTTF") : tr("MTTR"));
+    grid_->addWidget(caption, header_row, column);
+  }
+  for (const TableEntry& mode : component.source->table("failures")) {
+    const int row = grid_->rowCount();
+    auto* name = new ThemedLabel(FontSize::body);
+    name->setText(to_qstring(mode.name.name));
+    grid_->addWidget(name, row, 0);
+    int column = 1;
+    for (const std::string& key :
+         {first_explicitly_set_key(mode.settings,
+                                   {"mttf", "time_to_failure", "afr", "fit", "availability"}),
+          first_explicitly_set_key(mode.settings, {"mttr", "time_to_repair"})}) {
+      const QString source_text = mode.settings.is_explicit(key)
+                                      ? to_qstring(mode.settings.at(key).source_text)
+                                      : QString();
+      const KeyPath key_path{path[0], path[1], "failures", mode.name.name, key};
+      const bool is_mixed =
+          std::ranges::any_of(members_sharing(key_path), [&](const std::string& member) {
+            const Settings& own = *find_failure_mode(
+                *find_component(document_.displayed_topology(), member), mode.name.name);
+            return (own.is_explicit(key) ? to_qstring(own.at(key).source_text) : QString()) !=
+                   source_text;
+          });
+      QLineEdit* const field = make_line_edit(
+          key_path, to_qstring(mode.name.name + " " + key), is_mixed ? QString() : source_text,
+          is_mixed ? QString() : format_mean(mode.settings, key));
+      if (is_mixed) field->setPlaceholderText(tr("Mixed"));
+      grid_->addWidget(field, row, column++);
+    }
+  }
+  QPushButton* const add_mode_button = make_button(ButtonRole::link, "add-failure");
+  add_mode_button->setText(tr("Add failure mode"));
+  grid_->addWidget(add_mode_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+  std::string name = component.has_network_role(NetworkRole::domain) ? "power" : "hardware";
+  const auto is_taken = [&](const FailureSpec& mode) { return mode.name.name == name; };
+  for (int number = 2; std::ranges::any_of(component.failure_modes(), is_taken); ++number)
+    name = "failure-" + std::to_string(number);
+  connect(add_mode_button, &QPushButton::clicked, this,
+          [this, mode_path = KeyPath{path[0], path[1], "failures", name}] {
+            write_value(mode_path, to_qstring(mode_path.back()),
+                        "{mttf: 3y, mttr: 4h, source: {mttf: round, mttr: round}}");
+          });
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,145 @@
+#include "gui/forms/vary_dialog.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+#include <QCheckBox>
+#include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QSpinBox>
+
+#include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
+#include "gui/style/formatting.hpp"
+#include "gui/style/style.hpp"
+#include "studies/study/design_cache.hpp"
+#include "topologies/language/quantity.hpp"
+
+namespace nines::gui {
+namespace {
+
+struct Sweep {
+  Q_DECLARE_TR_FUNCTIONS(Sweep)
+};
+
+/// Drops an uncertainty range, and a remark such as "(default)".
+std::string nominal_text(QString text) {
+  static const QRegularExpression kRemark(" +\\([^()]*\\)");
+  return to_utf8(text.remove(kRemark).trimmed());
+}
+
+/// A distribution keeps its shape, so its range is one of factors.
+bool is_distribution_text(const std::string& text) {
+  return text.ends_with(')') && scale_durations(text, 2.0) != text;
+}
+
+/// Suggests a range around `text`, in its unit.
+LevelRange suggested_range(const std::string& text) {
+  if (is_distribution_text(text)) return {"0.25", "4", 5, true};
+  const std::size_t length = number_prefix_length(text);
+  const double number = parse_number(text.substr(0, length)).value.value_or(0.0);
+  const auto in_unit = [&](double x) { return fmt::format("{:g}{}", x, text.substr(length)); };
+  if (length == text.size() && number == std::round(number))
+    return {in_unit(std::max(1.0, number - 1)), in_unit(std::max(3.0, number + 1)), 3, false};
+  if (number == 0) return {in_unit(0), in_unit(10), 5, false};
+  return {in_unit(number / 4),
+          in_unit(text.ends_with('%') && number <= 100 ? std::min(100.0, 4 * number) : 4 * number),
+          5, true};
+}
+
+std::string levels_yaml(const std::string& text, const LevelRange& range) {
+  std::string problem, hint;
+  if (is_distribution_text(text) && parse_number(range.from).value) {
+    const std::vector<std::string> factors = expand_range(range, problem, hint);
+    return "values: [" +
+           join(factors, ", ",
+                [&](const std::string& factor) {
+                  return double_quoted(scale_durations(text, parse_si_value(factor).value_or(1.0)));
+                }) +
+           "]";
+  }
+  return fmt::format("range: {{from: {}, to: {}, steps: {}, scale: {}}}", double_quoted(range.from),
+                     double_quoted(range.to), range.value_count,
+                     range.is_logarithmic ? "logarithmic" : "linear");
+}
+
+LoadedStudy make_sweep(const LoadResult& design, const VariedValue& value,
+                       const LevelRange& range) {
+  StudySourceTexts texts;
+  texts.study_path = "sweep.yaml";
+  texts.topology_path = design.source.path();
+  texts.topology_text = design.source.text();
+  texts.data_files = design.data_files;
+  texts.study_text = fmt::format(
+      "nines-study: 1\ntitle: {}\ntopology: {}\nfactors:\n  {}:\n    path: [{}]\n    {}\n",
+      double_quoted(design.topology->name + ": " + to_utf8(value.name)),
+      double_quoted(texts.topology_path), double_quoted(to_utf8(value.name)),
+      join(value.paths, ", ", [](const KeyPath& path) { return double_quoted(join(path, ".")); }),
+      levels_yaml(nominal_text(value.text), range));
+  return load_study(std::move(texts));
+}
+
+/// Returns why nothing of the sweep can run; empty if something can.
+Message sweep_error(const LoadedStudy& sweep) {
+  if (!sweep.study) return sweep.diagnostics.front().message;
+  const LoadResult first = load_design_topology(*sweep.study, *sweep.base_topology, 0);
+  const LoadResult last =
+      load_design_topology(*sweep.study, *sweep.base_topology, sweep.study->designs.size() - 1);
+  return first.topology || last.topology ? Message() : summarise_errors(first);
+}
+
+}  // namespace
+
+void add_vary_action(QMenu& menu, const VariedValue& value,
+                     const std::function<void(const VariedValue&)>& on_chosen) {
+  const std::string text = nominal_text(value.text);
+  if (parse_si_value(text) || is_distribution_text(text))
+    menu.addAction(Sweep::tr("Vary this…"), &menu, [value, on_chosen] { on_chosen(value); });
+}
+
+void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,
+                   const std::function<void(LoadedStudy)>& on_accepted) {
+  auto* const dialog = new QDialog(&parent);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  dialog->setWindowTitle(Sweep::tr("Vary %1").arg(value.name));
+  const bool is_scaled = is_distribution_text(nominal_text(value.text));
+  const LevelRange suggested = suggested_range(nominal_text(value.text));
+  auto* const from = new QLineEdit(to_qstring(suggested.from));
+  auto* const to = new QLineEdit(to_qstring(suggested.to));
+  from->setObjectName("vary-from");
+  to->setObjectName("vary-to");
+  auto* const count = new QSpinBox;
+  count->setRange(2, 200);
+  count->setValue(static_cast<int>(suggested.value_count));
+  auto* const logarithmic = new QCheckBox(Sweep::tr("Logarithmic steps"));
+  logarithmic->setChecked(suggested.is_logarithmic);
+  auto* const error = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::bad);
+  error->setWordWrap(true);
+  auto* const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
+  buttons->addButton(Sweep::tr("Run"), QDialogButtonBox::AcceptRole);
+  auto* const form = new QFormLayout(dialog);
+  form->addRow(is_scaled ? Sweep::tr("Smallest factor") : Sweep::tr("From"), from);
+  form->addRow(is_scaled ? Sweep::tr("Largest factor") : Sweep::tr("To"), to);
+  form->addRow(Sweep::tr("Number of values"), count);
+  for (QWidget* const widget : std::initializer_list<QWidget*>{logarithmic, error, buttons})
+    form->addRow(widget);
+  QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+  QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [=] {
+    LoadedStudy sweep =
+        make_sweep(design, value,
+                   {to_utf8(from->text()), to_utf8(to->text()),
+                    static_cast<std::size_t>(count->value()), logarithmic->isChecked()});
+    if (const Message problem = sweep_error(sweep); !problem.empty())
+      return error->setText(translate_message(problem));
+    dialog->accept();
+    on_accepted(std::move(sweep));
+  });
+  dialog->open();
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,27 @@
+// "Vary this…": asks for a range of one value of the design, and makes a sweep of it.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include <QMenu>
+
+#include "studies/study/definition/study.hpp"
+
+namespace nines::gui {
+
+struct VariedValue {
+  QString name;
+  std::vector<KeyPath> paths;  ///< all get the same value
+  QString text;                ///< as written
+};
+
+/// Adds the entry if the value is a number, a quantity or a distribution.
+void add_vary_action(QMenu& menu, const VariedValue& value,
+                     const std::function<void(const VariedValue&)>& on_chosen);
+
+/// Opens the dialog, which stays open until the range gives a valid study or is cancelled.
+void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,
+                   const std::function<void(LoadedStudy)>& on_accepted);
+
+}  // namespace nines::gui

@@ -1,0 +1,341 @@
+#include "gui/studies/studies_page.hpp"
+
+#include <algorithm>
+
+#include <QAbstractItemView>
+#include <QDir>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QMessageBox>
+#include <QMouseEvent>
+#include <QSplitter>
+#include <QToolTip>
+#include <QVBoxLayout>
+
+#include "gui/style/flow_layout.hpp"
+#include "gui/style/formatting.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/study/design_cache.hpp"
+#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/text/document_edit.hpp"
+
+namespace nines::gui {
+namespace {
+
+/// Keeps the current position, or takes `initial` if the box was empty.
+void set_combo_entries(QComboBox& box, const QStringList& entries, int initial) {
+  const int current = box.count() > 0 ? box.currentIndex() : initial;
+  box.clear();
+  box.addItems(entries);
+  box.setCurrentIndex(std::min(current, box.count() - 1));
+}
+
+}  // namespace
+
+StudiesPage::StudiesPage() {
+  auto* const choices = new FlowLayout(kSpacing);
+  for (QComboBox* const box : {measure_box_, kind_box_, x_box_, y_box_}) {
+    box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    choices->addWidget(box);
+    connect(box, &QComboBox::activated, this, [this, box] {
+      if (box == measure_box_) chosen_measure_ = measure();
+      if (x_box_->currentIndex() == y_box_->currentIndex() && x_box_->count() > 1)
+        (box == x_box_ ? y_box_ : x_box_)->setCurrentIndex(x_box_->currentIndex() == 0 ? 1 : 0);
+      update_table();
+    });
+  }
+  chart_view_->setObjectName("study-chart");
+  chart_view_->viewport()->installEventFilter(this);
+  set_up_table();
+  auto* const splitter = new QSplitter(Qt::Vertical);
+  splitter->addWidget(chart_view_);
+  splitter->addWidget(table_);
+  splitter->setSizes({2000, 1000});
+  auto* const content = new QVBoxLayout(content_);
+  content->setContentsMargins(0, 0, 0, 0);
+  content->addLayout(choices);
+  content->addWidget(splitter, 1);
+  status_->setWordWrap(true);
+  auto* const column = new QVBoxLayout(this);
+  column->setContentsMargins(4 * kSpacing, kSpacing, 4 * kSpacing, 0);
+  column->addLayout(make_toolbar());
+  column->addWidget(status_);
+  column->addWidget(content_, 1);
+  column->addStretch();
+  connect(&job_, &StudyJob::changed, this, [this] {
+    if (std::exchange(results_, job_.results()) != job_.results()) update_choices();
+    update_toolbar();
+  });
+  update_choices();
+  update_toolbar();
+}
+
+QLayout* StudiesPage::make_toolbar() {
+  auto* const row = new QHBoxLayout;
+  title_->setWordWrap(true);
+  progress_->setTextVisible(false);
+  progress_->setFixedSize(120, kSpacing);
+  row->addWidget(title_, 1);
+  row->addWidget(progress_);
+  for (QWidget* const button : {open_button_, save_button_, export_button_, stop_button_})
+    row->addWidget(button);
+  connect(open_button_, &QPushButton::clicked, this, [this] {
+    const QString path =
+        QFileDialog::getOpenFileName(this, open_button_->text(), {},
+                                     tr("Studies and stores (*.yaml *.yml *.db);;All files (*)"));
+    if (!path.isEmpty()) open(path);
+  });
+  connect(save_button_, &QPushButton::clicked, this, [this] {
+    save_with_dialog("sweep.yaml", tr("Studies (*.yaml)"), &StudiesPage::save_study);
+  });
+  connect(export_button_, &QPushButton::clicked, this, [this] {
+    QString filter = tr("Table of all measures (*.csv)") + ";;" + picture_file_filter();
+    if (job_.own_study() != nullptr && !job_.is_running())
+      filter += ";;" + tr("Store, to resume elsewhere (*.db)");
+    save_with_dialog(to_qstring(results_->study().name) + ".csv", filter,
+                     &StudiesPage::export_results);
+  });
+  connect(stop_button_, &QPushButton::clicked, this,
+          [this] { job_.is_running() ? job_.stop() : job_.resume(); });
+  return row;
+}
+
+void StudiesPage::set_up_table() {
+  sorted_model_.setSourceModel(&model_);
+  sorted_model_.setSortRole(Qt::UserRole);
+  table_->setObjectName("study-table");
+  table_->setModel(&sorted_model_);
+  table_->setSelectionBehavior(QAbstractItemView::SelectRows);
+  table_->setSelectionMode(QAbstractItemView::SingleSelection);
+  table_->setTabKeyNavigation(false);
+  table_->setShowGrid(false);
+  table_->setAlternatingRowColors(true);
+  table_->setFrameShape(QFrame::NoFrame);
+  table_->verticalHeader()->hide();
+  table_->horizontalHeader()->setStretchLastSection(true);
+  table_->horizontalHeader()->setHighlightSections(false);
+  table_->horizontalHeader()->setResizeContentsPrecision(100);
+  table_->sortByColumn(0, Qt::AscendingOrder);
+  table_->setSortingEnabled(true);
+  connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+          [this](const QModelIndex& index) {
+            const auto design = static_cast<std::size_t>(sorted_model_.mapToSource(index).row());
+            if (index.isValid() && std::exchange(selected_design_, design) != design)
+              update_chart();
+          });
+  connect(table_, &QTableView::activated, this, [this] { open_design(selected_design_); });
+}
+
+void StudiesPage::open(const QString& path) {
+  if (!is_study_or_store(path)) {
+    Q_EMIT status_message(tr("%1 is neither a study nor a store.").arg(path));
+    return;
+  }
+  is_unsaved_sweep_ = false;
+  is_sqlite_file(to_utf8(path)) ? job_.watch(path) : job_.run(load_study_file(to_utf8(path)));
+}
+
+void StudiesPage::run_sweep(LoadedStudy sweep) {
+  is_unsaved_sweep_ = true;
+  job_.run(std::move(sweep));
+}
+
+void StudiesPage::update_toolbar() {
+  const int total = results_ ? static_cast<int>(results_->statuses.size()) : 0;
+  const int done = results_ ? static_cast<int>(results_->done_count()) : 0;
+  QString status = job_.is_running() ? tr("Loading…")
+                                     : tr("Open a study or a store. Or right-click a number of the "
+                                          "design, and choose “Vary this…”.");
+  if (results_) {
+    status =
+        tr("Designs finished: %1 of %2. Click a point to open its design.").arg(done).arg(total);
+    if (results_->shard.count > 1)
+      status += " " + tr("This store holds only shard %1 of %2.")
+                          .arg(results_->shard.number)
+                          .arg(results_->shard.count);
+  }
+  status_->setText(job_.error().isEmpty() ? status : job_.error());
+  title_->setText(!results_
+                      ? QString()
+                      : to_qstring(results_->study().title.empty() ? results_->study().name
+                                                                   : results_->study().title));
+  progress_->setVisible(job_.is_running());
+  progress_->setRange(0, total);
+  progress_->setValue(done);
+  open_button_->setText(tr("Open a study or store…"));
+  save_button_->setText(tr("Save as a study…"));
+  save_button_->setVisible(is_unsaved_sweep_);
+  export_button_->setText(tr("Export…"));
+  export_button_->setVisible(results_ != nullptr);
+  stop_button_->setText(job_.is_running() ? tr("Stop") : tr("Resume"));
+  stop_button_->setVisible(job_.own_study() != nullptr && (job_.is_running() || done < total));
+  content_->setVisible(results_ != nullptr);
+}
+
+StoredResults::Measure StudiesPage::measure() const {
+  return measures_.empty() ? StoredResults::Measure{}
+                           : measures_[static_cast<std::size_t>(measure_box_->currentIndex())];
+}
+
+void StudiesPage::update_choices() {
+  measure_box_->setAccessibleName(tr("Measure"));
+  kind_box_->setAccessibleName(tr("Chart"));
+  x_box_->setAccessibleName(tr("First factor"));
+  y_box_->setAccessibleName(tr("Second factor"));
+  table_->setAccessibleName(tr("All designs. Enter opens a design."));
+  if (!results_) {
+    for (QComboBox* const box : {measure_box_, kind_box_, x_box_, y_box_}) box->clear();
+    measures_.clear();
+    chosen_measure_.reset();
+    selected_design_ = 0;
+    return update_table();
+  }
+  if (measure_box_->view()->isVisible()) return update_table();  // the user is choosing
+  QStringList titles, kinds, x_factors, y_factors;
+  measures_ = report::measures_by_interest(*results_);
+  for (const StoredResults::Measure& one : measures_)
+    titles << to_qstring(report::sweep_measure_title(ui_localiser(), one));
+  const auto chosen =
+      std::ranges::find(measures_, chosen_measure_.value_or(StoredResults::Measure{}));
+  measure_box_->clear();
+  set_combo_entries(*measure_box_, titles,
+                    chosen == measures_.end() ? 0 : static_cast<int>(chosen - measures_.begin()));
+  const QStringList kind_names{tr("Curves"), tr("Heat map"), tr("Tornado chart")};
+  for (const report::SweepChartKind kind : report::suitable_chart_kinds(results_->study()))
+    kinds << kind_names[static_cast<int>(kind)];
+  for (const Factor& factor : results_->study().factors) {
+    x_factors << tr("by %1").arg(to_qstring(factor.display_name()));
+    y_factors << tr("and by %1").arg(to_qstring(factor.display_name()));
+  }
+  set_combo_entries(*kind_box_, kinds, 0);
+  set_combo_entries(*x_box_, x_factors, 0);
+  set_combo_entries(*y_box_, y_factors, 1);
+  update_table();
+}
+
+void StudiesPage::update_table() {
+  model_.show_results(results_, measure());
+  table_->resizeColumnsToContents();
+  table_->setAutoScroll(false);  // new results must not move the rows that the user is reading
+  table_->setCurrentIndex(
+      sorted_model_.mapFromSource(model_.index(static_cast<int>(selected_design_), 0)));
+  table_->setAutoScroll(true);
+  update_chart();
+}
+
+void StudiesPage::update_chart() {
+  shown_chart_ = {};
+  if (results_ && results_->columns.contains(measure())) {
+    const std::vector<report::SweepChartKind> kinds =
+        report::suitable_chart_kinds(results_->study());
+    report::SweepView view{measure(),
+                           kinds[static_cast<std::size_t>(kind_box_->currentIndex())],
+                           static_cast<std::size_t>(std::max(0, x_box_->currentIndex())),
+                           {},
+                           selected_design_};
+    if (kinds.front() == report::SweepChartKind::heat_map) view.y_factor = y_box_->currentIndex();
+    kind_box_->setVisible(kinds.size() > 1);
+    x_box_->setVisible(x_box_->count() > 1 && view.kind != report::SweepChartKind::tornado);
+    y_box_->setVisible(view.y_factor.has_value());
+    shown_chart_ = report::make_sweep_chart(*results_, view, ui_language());
+  }
+  chart_view_->show_chart(shown_chart_.chart);
+}
+
+std::optional<std::size_t> StudiesPage::design_at(QPoint chart_position) const {
+  const QPoint reach = shown_chart_.chart.cells.empty()
+                           ? QPoint(12, 12)
+                           : chart_view_->pixel_of(0.5, 0.5) - chart_view_->pixel_of(0, 0);
+  std::optional<std::size_t> nearest;
+  int least_distance = INT_MAX;
+  for (const auto& [x, y, design] : shown_chart_.points) {
+    const QPoint offset = chart_view_->pixel_of(x, y) - chart_position;
+    if (std::abs(offset.x()) > std::abs(reach.x()) || std::abs(offset.y()) > std::abs(reach.y()) ||
+        offset.manhattanLength() >= least_distance)
+      continue;
+    least_distance = offset.manhattanLength();
+    nearest = design;
+  }
+  return nearest;
+}
+
+bool StudiesPage::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() == QEvent::ToolTip) {
+    const auto& help = static_cast<const QHelpEvent&>(*event);
+    const std::optional<std::size_t> design = design_at(help.pos());
+    QToolTip::showText(
+        help.globalPos(),
+        design ? "<p>" + to_qstring(results_->study().design_title(*design)).toHtmlEscaped()
+               : QString());
+    return true;
+  }
+  if (event->type() == QEvent::MouseButtonRelease) {
+    const auto& click = static_cast<const QMouseEvent&>(*event);
+    if (const auto design = design_at(click.pos()); design && click.button() == Qt::LeftButton)
+      open_design(*design);
+  }
+  return QWidget::eventFilter(watched, event);
+}
+
+void StudiesPage::open_design(std::size_t design) {
+  const LoadResult& base = *results_->loaded->base_topology;
+  const LoadResult loaded = load_design_topology(results_->study(), base, design);
+  if (!loaded.topology) {
+    Q_EMIT status_message(translate_message(summarise_errors(loaded)));
+    return;
+  }
+  Q_EMIT open_design_requested(
+      to_qstring(expanded_text_of_variant(base, loaded)),
+      to_qstring(loaded.topology->name) + QStringLiteral("-%1.yaml").arg(design + 1));
+}
+
+void StudiesPage::save_with_dialog(const QString& default_name, const QString& filter,
+                                   void (StudiesPage::*write)(const QString&) const) {
+  const QString path = QFileDialog::getSaveFileName(this, {}, default_name, filter);
+  if (path.isEmpty()) return;
+  try {
+    (this->*write)(path);
+    Q_EMIT status_message(tr("Saved %1.").arg(path));
+  } catch (const std::exception& error) {
+    QMessageBox::warning(this, title_->text(), translate_message(message_of(error)));
+  }
+}
+
+/// The design may have changed or never been saved, so the study gets a copy of it as it was run.
+void StudiesPage::save_study(const QString& path) const {
+  const LoadedStudy& sweep = *job_.own_study();
+  const LoadResult& base = *sweep.base_topology;
+  report::check_output_path(to_utf8(path), {sweep.texts.topology_path});
+  const QFileInfo file(path);
+  QString name = file.completeBaseName() + "-topology.yaml";
+  for (int number = 2; file.dir().exists(name); ++number)
+    name = file.completeBaseName() + QStringLiteral("-topology-%1.yaml").arg(number);
+  report::write_output(
+      to_utf8(file.dir().filePath(name)),
+      base.data_files.contents.empty() ? base.source.text() : expanded_text_of_variant(base, base));
+  EditableYamlText study(sweep.texts.study_text);
+  study.set({"topology"}, yaml_scalar(to_utf8(name), false));
+  report::write_output(to_utf8(path), study.text());
+}
+
+void StudiesPage::export_results(const QString& path) const {
+  report::check_output_path(to_utf8(path), {to_utf8(job_.store_path())});
+  if (path.endsWith(".csv", Qt::CaseInsensitive))
+    return report::write_output(to_utf8(path), report::stored_results_csv(*results_));
+  if (!path.endsWith(".db") || job_.own_study() == nullptr || job_.is_running())
+    return save_chart(shown_chart_.chart, light_theme(), path);
+  if (QFile store(job_.store_path()); !store.copy(path))
+    throw std::runtime_error(to_utf8(path + ": " + store.errorString()));
+}
+
+void StudiesPage::changeEvent(QEvent* event) {
+  if (event->type() == QEvent::LanguageChange) {
+    update_choices();
+    update_toolbar();
+  }
+  if (event->type() == QEvent::FontChange)  // queued, because the table gets its font later
+    QMetaObject::invokeMethod(table_, &QTableView::resizeColumnsToContents, Qt::QueuedConnection);
+  QWidget::changeEvent(event);
+}
+
+}  // namespace nines::gui

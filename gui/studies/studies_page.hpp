@@ -1,0 +1,80 @@
+// The Studies page: the designs of a study or store as a chart and a table. Start here.
+#pragma once
+
+#include <QComboBox>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSortFilterProxyModel>
+#include <QTableView>
+
+#include "gui/charts/chart_view.hpp"
+#include "gui/studies/study_job.hpp"
+#include "gui/studies/study_table_model.hpp"
+#include "gui/style/style.hpp"
+#include "studies/report/charts/sweep_charts.hpp"
+
+namespace nines::gui {
+
+class StudiesPage final : public QWidget {
+  Q_OBJECT
+ public:
+  StudiesPage();
+  ~StudiesPage() override { job_.disconnect(this); }
+
+  /// Shows a store, or runs a study file. Neither file is changed.
+  void open(const QString& path);
+  /// Runs a study that has no file yet.
+  void run_sweep(LoadedStudy sweep);
+  const StudyJob& job() const { return job_; }
+  const report::SweepChart& shown_chart() const { return shown_chart_; }
+
+ Q_SIGNALS:
+  void open_design_requested(const QString& yaml, const QString& file_name);
+  void status_message(const QString& text);
+
+ protected:
+  void changeEvent(QEvent* event) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
+
+ private:
+  QLayout* make_toolbar();
+  void set_up_table();
+  void update_toolbar();
+  void update_choices();
+  void update_table();
+  void update_chart();
+  StoredResults::Measure measure() const;
+  std::optional<std::size_t> design_at(QPoint chart_position) const;
+  void open_design(std::size_t design);
+  void save_with_dialog(const QString& default_name, const QString& filter,
+                        void (StudiesPage::*write)(const QString&) const);
+  void save_study(const QString& path) const;
+  void export_results(const QString& path) const;
+
+  ThemedLabel* title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
+  ThemedLabel* status_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
+  QProgressBar* progress_ = new QProgressBar;
+  QPushButton* open_button_ = make_button(ButtonRole::link, "study-open");
+  QPushButton* save_button_ = make_button(ButtonRole::link, "study-save");
+  QPushButton* export_button_ = make_button(ButtonRole::normal, "study-export");
+  QPushButton* stop_button_ = make_button(ButtonRole::outline, "study-stop");
+  QWidget* content_ = new QWidget;
+  QComboBox* measure_box_ = new QComboBox;
+  QComboBox* kind_box_ = new QComboBox;
+  QComboBox* x_box_ = new QComboBox;
+  QComboBox* y_box_ = new QComboBox;
+  ChartView* chart_view_ = new ChartView;
+  QTableView* table_ = new QTableView;
+  StudyTableModel model_;
+  QSortFilterProxyModel sorted_model_;
+
+  std::shared_ptr<const StoredResults> results_;
+  std::vector<StoredResults::Measure> measures_;          ///< the entries of `measure_box_`
+  std::optional<StoredResults::Measure> chosen_measure_;  ///< nullopt: the most interesting one
+  std::size_t selected_design_ = 0;
+  bool is_unsaved_sweep_ = false;
+  report::SweepChart shown_chart_;
+  StudyJob job_;
+};
+
+}  // namespace nines::gui

@@ -1,0 +1,97 @@
+#include "studies/plan/stored_results.hpp"
+
+#include <algorithm>
+
+#include "studies/plan/plan_store.hpp"
+#include "studies/study/resume.hpp"
+
+namespace nines {
+namespace {
+
+void add_stored_figures(std::size_t design, std::vector<NamedEstimate> figures,
+                        StoredResults& results) {
+  for (NamedEstimate& figure : figures) {
+    if (figure.measure.find(':') != std::string::npos ||
+        figure.service_or_group.find('/') != std::string::npos)
+      continue;
+    StoredResults::Column& column =
+        results.columns[{std::move(figure.service_or_group), std::move(figure.measure)}];
+    column.resize(results.statuses.size());
+    column[design] = figure.estimate;
+  }
+}
+
+/// A shard has gaps between its blocks. They are independent, so they are numbered anew.
+std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& designs,
+                                          std::uint32_t design) {
+  DesignResultAccumulator result(designs.get(design));
+  if (store.shard().count == 1) {
+    result.add_stored_blocks(store, design);
+  } else {
+    store.for_each_response_time_distribution(design, [&](const std::string& encoded) {
+      decode_response_distributions(encoded, result.compiled_design().system->services);
+    });
+    std::uint32_t next = 0;
+    store.for_each_block(design, [&](SerializedBlockResult block) {
+      if (block.runs > 0) block.block_index = next++;
+      result.add_block(block);
+    });
+  }
+  if (result.summary().runs == 0) return {};
+  return flatten_estimates(result.estimates());
+}
+
+StoredResults read_plan_results(Store& store) {
+  LoadedStudy loaded = load_study(store.study_source_texts());
+  if (!loaded.study) throw StoreError(format_study_errors(loaded));
+  loaded.study->campaign.seed = *loaded.texts.plan_seed;
+  StoredResults results{std::make_shared<const LoadedStudy>(std::move(loaded))};
+  DesignCache designs(*results.loaded);
+  PlanScheduler plan(designs, nullptr);
+  ResumablePlanScheduler(plan, designs, store).next_assignment(1);  // replays the stored blocks
+  using Status = StoredResults::Status;
+  results.statuses.resize(designs.size());
+  for (const DesignAssessment& design : plan.result().designs) {
+    results.statuses[design.design_index] = !design.invalid_reason.empty() ? Status::invalid
+                                            : design.runs == 0             ? Status::waiting
+                                            : design.verdict == DesignVerdict::undecided
+                                                ? Status::partial
+                                                : Status::finished;
+    if (design.runs > 0)
+      add_stored_figures(design.design_index, flatten_estimates(design.estimates), results);
+  }
+  return results;
+}
+
+}  // namespace
+
+std::size_t StoredResults::done_count() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(statuses, [](Status status) { return status >= Status::finished; }));
+}
+
+StoredResults read_stored_results(Store& store, const std::atomic<bool>& cancelled) {
+  using Status = StoredResults::Status;
+  if (store.study_source_texts().plan_seed) return read_plan_results(store);
+  StoredResults results{std::make_shared<const LoadedStudy>(load_stored_study(store)),
+                        store.shard()};
+  DesignCache designs(*results.loaded);
+  results.statuses.resize(designs.size());
+  for (const StoredDesignMetadata& design : store.designs()) {
+    if (cancelled) break;
+    std::vector<NamedEstimate> figures;
+    if (design.stop_reason) figures = store.saved_estimates(design.index);
+    try {
+      if (figures.empty() && (design.stop_reason || !store.list_blocks(design.index).empty()))
+        figures = figures_so_far(store, designs, design.index);
+      if (!figures.empty())
+        results.statuses[design.index] = design.stop_reason ? Status::finished : Status::partial;
+    } catch (const InvalidDesignError&) {
+      results.statuses[design.index] = Status::invalid;
+    }
+    add_stored_figures(design.index, std::move(figures), results);
+  }
+  return results;
+}
+
+}  // namespace nines

@@ -1,0 +1,144 @@
+// Tests the Studies page, and the sweeps that "Vary this…" starts.
+#include <QContextMenuEvent>
+#include <QDir>
+#include <QFileDialog>
+#include <QProcess>
+#include <QTimer>
+
+#include "tests/gui/plan/user_input.hpp"
+#include "tests/support/paths.hpp"
+
+namespace nines::gui::test {
+namespace {
+
+constexpr const char* kLaggingPair = R"(nines: 1
+components:
+  users: {kind: client}
+  db-[1..2]: {kind: node, failures: {crash: {mttf: 10d, mttr: 1min}}}
+groups:
+  db: {policy: primary_replica, members: db-*, replication: {lag: 2s}, failover: 0s}
+services:
+  orders: {from: users, through: db, workload: {writes: 10/s}}
+)";
+
+class StudiesInGui : public UserInputTest {
+ protected:
+  StudiesPage& page() { return window().workspace().studies; }
+  const StoredResults& results() { return *page().job().results(); }
+  static QString source_file(const QString& path) {
+    return to_qstring(nines::test::source_path(to_utf8(path)));
+  }
+
+  void start_to_vary(const QString& group, const QString& field) {
+    window().canvas().setFocus();
+    window().activateWindow();
+    QTest::qWait(1);
+    QTest::keyClick(&window().canvas(), Qt::Key_F, Qt::ControlModifier);
+    type("list-search", group);
+    QContextMenuEvent right_click(QContextMenuEvent::Mouse, {4, 4}, {4, 4});
+    QApplication::sendEvent(&visible<QLineEdit>(field), &right_click);
+    click_menu_item("Vary this…");
+  }
+  void set_range(const QString& from, const QString& to) {
+    QTest::keyClick(&visible("vary-from"), Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClicks(&visible("vary-from"), from);
+    type("vary-to", to);
+  }
+  void click_and_save_as(const QString& button, const QString& name) {
+    QTimer answer;
+    answer.callOnTimeout([&] {
+      if (qobject_cast<QFileDialog*>(QApplication::activeModalWidget()) == nullptr) return;
+      answer.stop();
+      type("fileNameEdit", path_in_home(name));
+    });
+    answer.start(20);
+    click(button);
+  }
+  void open_lagging_pair() {
+    write_file_bytes(path_in_home("pair.yaml"), kLaggingPair);
+    window().open(path_in_home("pair.yaml"));
+  }
+  void expect_opens_unchanged(const QString& path) {
+    SCOPED_TRACE(to_utf8(path));
+    const QByteArray before = read_file_bytes(path);
+    const QStringList neighbours = QFileInfo(path).dir().entryList();
+    ASSERT_TRUE(window().open(path));
+    EXPECT_TRUE(wait_for(
+        [&] { return !page().job().is_running() || !page().shown_chart().points.empty(); }));
+    EXPECT_EQ(to_utf8(page().job().error()), "");
+    EXPECT_FALSE(page().shown_chart().points.empty());
+    EXPECT_TRUE(read_file_bytes(path) == before);
+    EXPECT_EQ(QFileInfo(path).dir().entryList(), neighbours);
+  }
+};
+
+TEST_F(StudiesInGui, AStoppedAndResumedSweepEqualsTheCommandLineRunOfItsFile) {
+  open_lagging_pair();
+  start_to_vary("db", "Lag");
+  set_range("1s", "16s");
+  click("study-stop");
+  wait_until_idle();
+  EXPECT_LT(results().done_count(), 5U);
+  click("study-stop");
+  wait_until_idle();
+  // 36.5 failovers a year each lose the writes of one lag.
+  ASSERT_EQ(page().shown_chart().points.size(), 5U);
+  for (const auto& [lag_s, lost_writes, design] : page().shown_chart().points)
+    EXPECT_NEAR(lost_writes / (36.5 * 10 * lag_s), 1.0, 0.05) << design;
+  EXPECT_EQ(page().shown_chart().chart.bands.size(), 1U);
+  click_and_save_as("study-export", "gui.csv");
+  click_and_save_as("study-save", "lag.yaml");
+  QProcess nines;
+  nines.start(to_qstring(nines::test::nines_executable_path()),
+              {"study", "run", path_in_home("lag.yaml"), "--store", path_in_home("lag.db")});
+  ASSERT_TRUE(nines.waitForFinished(300'000));
+  ASSERT_EQ(nines.exitCode(), 0) << nines.readAllStandardError().toStdString();
+  expect_opens_unchanged(path_in_home("lag.db"));
+  EXPECT_EQ(read_file_bytes(path_in_home("gui.csv")).toStdString(),
+            report::stored_results_csv(results()));
+
+  auto& chart = static_cast<ChartView&>(visible("study-chart"));
+  const report::SweepChart::DesignPoint last = page().shown_chart().points.back();
+  QTest::mouseClick(chart.viewport(), Qt::LeftButton, {}, chart.pixel_of(last.x, last.y));
+  EXPECT_TRUE(design_contains("lag: 16s")) << document().text();
+}
+
+TEST_F(StudiesInGui, AFailureRateOfAGroupIsEditedAndVariedForAllMembers) {
+  open_lagging_pair();
+  window().scene().select({"db"});
+  type("crash mttf", "20d");
+  EXPECT_TRUE(design_contains("db-[1..2]: {kind: node, failures: {crash: {mttf: 20d"));
+  start_to_vary("db", "crash mttf");
+  set_range("many", "80d");
+  EXPECT_EQ(page().job().own_study(), nullptr);
+  set_range("5d", "80d");
+  wait_until_idle();
+  const StoredResults::Column& lost = results().columns.at({"db", "lost_writes_per_year"});
+  EXPECT_NEAR(lost.front().value().value / lost.back().value().value, 16.0, 1.5);
+}
+
+TEST_F(StudiesInGui, OpensEveryBundledStudyAndReleasedStoreWithoutChangingIt) {
+  for (const QFileInfo& study : QDir(source_file("studies/library")).entryInfoList({"*.yaml"}))
+    expect_opens_unchanged(study.filePath());
+  const QFileInfoList stores =
+      QDir(source_file("tests/studies/files/released")).entryInfoList({"*.db"});
+  ASSERT_GE(stores.size(), 3);
+  for (const QFileInfo& store : stores) {
+    QFile::copy(store.filePath(), path_in_home(store.fileName()));
+    expect_opens_unchanged(path_in_home(store.fileName()));
+  }
+}
+
+TEST_F(StudiesInGui, ADamagedStoreGivesAMessageAndLeavesTheDesign) {
+  open_lagging_pair();
+  write_file_bytes(
+      path_in_home("cut.db"),
+      read_file_bytes(source_file("tests/studies/files/released/b106e1a.db")).left(600));
+  window().open(path_in_home("cut.db"));
+  wait_until_idle();
+  EXPECT_TRUE(page().job().error().contains("cut.db")) << to_utf8(page().job().error());
+  EXPECT_EQ(document().text(), kLaggingPair);
+}
+
+}  // namespace
+}  // namespace nines::gui::test
