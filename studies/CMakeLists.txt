@@ -15,7 +15,7 @@ add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE SQLite::SQLite3
-  nines_quick)
+  nlohmann_json::nlohmann_json nines_quick)
 set_target_properties(nines_studies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 add_dependencies(nines_studies nines_version)
 target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp

@@ -192,6 +192,10 @@ script_test(every_write reference/every_write_test.py $<TARGET_FILE:nines>)
 set_tests_properties(every_write PROPERTIES LABELS reference TIMEOUT 600)
 script_test(real_servers reference/real_data_loss_test.py $<TARGET_FILE:nines>)
 set_tests_properties(real_servers PROPERTIES LABELS servers TIMEOUT 900)
+script_test(real_prometheus reference/real_prometheus_test.py $<TARGET_FILE:nines>)
+set_tests_properties(real_prometheus PROPERTIES LABELS servers TIMEOUT 300)
+script_test(history studies/fit/history_test.py $<TARGET_FILE:nines>)
+set_tests_properties(history PROPERTIES LABELS experiments TIMEOUT 900)
 # What the scripts do on a machine that installs updates.
 script_test(packages install/packages_test.sh
   ${PROJECT_SOURCE_DIR})

@@ -188,7 +188,7 @@ bool may_look_up_keys(const std::string& path) {
   static const std::regex allowed(
       "topologies/(language|document|reading|importing)/.*|topologies/loading/trim\\.cpp"
       "|topologies/editing/text/(alternatives|prices|quick_fixes|replication_edits)\\.cpp"
-      "|gui/forms/short_property_form(_groups)?\\.cpp"
+      "|gui/forms/short_property_form(_groups|_failures)?\\.cpp"
       "|studies/(study/definition/study|lesson/(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }

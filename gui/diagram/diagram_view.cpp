@@ -128,9 +128,10 @@ std::vector<std::pair<QString, QRect>> DiagramView::pinned_headers() const {
     const int y = line < 0 ? shown.center().y() - height / 2 : shown.top() + line * height;
     headers.emplace_back(to_qstring(name), QRect(shown.left(), y, width, height));
   };
-  for (const TableLayout::Column& column : layout.columns)
+  for (const TableLayout::Column& column : layout.columns) {
     pin(column.name, column.box, {column.box.x + 16, column.box.y + 16},
         static_cast<int>(column.nesting_depth));
+  }
   for (const TableLayout::Row& row : layout.rows) {
     if (row.group && !row.is_box) pin(row.collapse_key, row.box, {16, row.box.centre().y}, -1);
   }

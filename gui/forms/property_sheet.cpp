@@ -185,9 +185,10 @@ void PropertySheet::make_tree() {
     if (row == nullptr) return;
     const KeyPath path = row_info(row).path;
     QMenu menu(this);
-    if (!source_text(path).isEmpty() || has_mixed_values(path))
+    if (!source_text(path).isEmpty() || has_mixed_values(path)) {
       menu.addAction(tr("Remove"), this,
                      [this, path, name = key_of_row(*row)] { remove_key(path, name); });
+    }
     add_vary_action(menu, {row->text(0), {path}, row->text(1)},
                     [this](const VariedValue& value) { Q_EMIT vary_requested(value); });
     if (!menu.isEmpty()) menu.exec(tree_->viewport()->mapToGlobal(click_pos));

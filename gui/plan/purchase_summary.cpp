@@ -43,9 +43,10 @@ QStringList describe_sensitivity_step(const PurchaseReportFormatter& formatter, 
   QStringList sentences;
   for (const std::string& sentence : report::purchase::describe_sensitivity(formatter))
     sentences << strip_html(sentence);
-  if (sentences.size() > kMaxSentences)
+  if (sentences.size() > kMaxSentences) {
     sentences = sentences.mid(0, kMaxSentences - 1)
                 << sentences.back() << Planning::tr("The report lists all inputs.");
+  }
   if (state == SearchState::stopped) {
     sentences << Planning::tr("The search was stopped before all inputs were tested.");
   } else if (sentences.isEmpty()) {

@@ -253,9 +253,10 @@ void StructurePanel::update_double_button() {
   const auto fix =
       find_redundancy_fix(document_, {report::Remedy::Kind::double_element, to_utf8(name)});
   double_button_->setVisible(fix.has_value());
-  if (fix)
+  if (fix) {
     double_button_->setText(
         fix->button_text(double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name))));
+  }
 }
 
 void StructurePanel::double_current_element() {

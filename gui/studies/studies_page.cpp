@@ -149,10 +149,11 @@ void StudiesPage::update_toolbar() {
   if (results_) {
     status =
         tr("Designs finished: %1 of %2. Click a point to open its design.").arg(done).arg(total);
-    if (results_->shard.count > 1)
+    if (results_->shard.count > 1) {
       status += " " + tr("This store holds only shard %1 of %2.")
                           .arg(results_->shard.number)
                           .arg(results_->shard.count);
+    }
   }
   status_->setText(job_.error().isEmpty() ? status : job_.error());
   title_->setText(!results_

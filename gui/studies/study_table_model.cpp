@@ -56,9 +56,10 @@ QVariant StudyTableModel::headerData(int column, Qt::Orientation orientation, in
   if (role == Qt::TextAlignmentRole) return QVariant::fromValue(Qt::AlignLeft | Qt::AlignVCenter);
   if (role != Qt::DisplayRole || orientation != Qt::Horizontal || !results_) return {};
   if (column == 0) return "#";
-  if (column < value_column())
+  if (column < value_column()) {
     return to_qstring(
         results_->study().factors[static_cast<std::size_t>(column - 1)].display_name());
+  }
   return column == value_column()
              ? to_qstring(report::sweep_measure_title(ui_localiser(), measure_))
              : tr("Confidence interval");

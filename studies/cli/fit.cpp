@@ -1,9 +1,12 @@
 // `nines fit`: fits distributions to a table of observed lifetimes and repair times.
+// history.cpp has the part for incident lists and monitoring data.
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <regex>
 
 #include "engine/base/text.hpp"
+#include "studies/cli/history.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/fit/format.hpp"
 #include "studies/fit/table.hpp"
@@ -14,11 +17,10 @@
 namespace nines::cli {
 namespace {
 
-constexpr std::size_t kMaxTableBytes = 100'000'000;
 constexpr std::string_view kTimeToRepairKey = "time_to_repair";
 
 struct FitOptions {
-  std::string file;
+  HistoryOptions history;  ///< includes the files
   LifetimeTableOptions table_options;
   std::string confidence = "95%";
   std::string svg_path;
@@ -175,16 +177,48 @@ class FitCollector {
   std::string first_error_;
 };
 
-int execute_fit(const FitOptions& options) {
-  TextFile file = read_text_file(options.file, kMaxTableBytes);
-  if (file.size_bytes > kMaxTableBytes) {
-    throw std::runtime_error(options.file + ": the file is too large (limit: 100 MB)");
+/// True if the text begins with times of day or recent Unix times, as logs of monitoring do.
+bool may_be_event_log(const std::string& text) {
+  static const std::regex kTimestamp(R"(\d\d:\d\d:\d\d|\b[12]\d{9})");
+  return std::regex_search(text.substr(0, 1000), kTimestamp);
+}
+
+void fit_records(const FitOptions& options, std::string first_text, double confidence) {
+  const LifetimeTableOptions& table = options.table_options;
+  if (table.date_range_meaning == "lifetimes" ||
+      !(options.svg_path + table.group_column + table.time_column + table.repair_column +
+        table.status_column + table.delayed_entry_column + table.failed_status_words +
+        table.time_unit)
+           .empty()) {
+    throw report::UsageError(
+        "--by, --svg and the options for columns of durations apply only to one table of "
+        "lifetimes\n"
+        "hint: to fit some of the components, use --only 'web-*'");
   }
-  report::check_output_path(options.svg_path, {options.file});
+  HistoryOptions history = options.history;
+  history.records.table = table;
+  history.observation.until = table.observation_end_date;
+  print_history_fit(history, std::move(first_text), confidence);
+}
+
+int execute_fit(const FitOptions& options) {
+  const std::string& path = options.history.files.front();
+  std::string text = history::read_record_file(path);
+  report::check_output_path(options.svg_path, {path});
   const double confidence = parse_fraction_option("--confidence", options.confidence);
-  const ParsedLifetimeTable table =
-      read_lifetimes(options.file, std::move(file.text), options.table_options);
+  if (history::is_json_text(text) || asks_for_history_fit(options.history)) {
+    fit_records(options, std::move(text), confidence);
+    return kSuccess;
+  }
+  const ParsedLifetimeTable table = read_lifetimes(path, std::move(text), options.table_options);
   report::print_stderr("{}", format_diagnostics(table.diagnostics, table.source));
+  if (table.is_outage_log) {
+    report::print_stderr(
+        "hint: for the time to failure, add --components N --since DATE --until DATE: how many "
+        "there are, with those that never failed, and the period observed\n");
+  } else if (table.groups.empty() && may_be_event_log(table.source.text())) {
+    report::print_stderr("hint: if this is monitoring data, {}\n", history::kIncidentCsvHint);
+  }
   if (table.groups.empty()) return kBadInput;
   const report::AnsiStyle style(options.output);
   FitCollector collector(confidence, style);
@@ -199,7 +233,7 @@ int execute_fit(const FitOptions& options) {
   collector.throw_if_no_fit();
   if (!options.svg_path.empty())
     report::write_output(options.svg_path, report::render_survival_plot(collector.curves));
-  std::string header = fmt::format("{}   {}\n", options.file, table.column_usage_summary);
+  std::string header = fmt::format("{}   {}\n", path, table.column_usage_summary);
   if (!table.unused_columns.empty())
     header += fmt::format("  unused columns: {}\n", fmt::join(table.unused_columns, ", "));
   report::write_output("-", header + collector.formatted_fits);
@@ -213,13 +247,15 @@ void add_fit_command(Command& program) {
   Command command =
       program.add_subcommand("fit", "Fit distributions to observed failure and repair times");
   command.set_footer(
-      "Example:\n"
+      "Examples:\n"
+      "  nines fit incidents.csv --components 20 --since 2025-01-01 --until 2026-01-01\n"
       "  nines fit fleet.csv --svg fleet.svg\n"
       "Include units that are still in service (right-censored data), and mark them in a status "
       "column.\n");
   command
-      .add_option("file", options->file,
-                  "CSV file of lifetimes or outages, or - for standard input")
+      .add_option(
+          "file", options->history.files,
+          "CSV of lifetimes or incidents, JSON of Prometheus or of pods, or - for standard input")
       .required();
   command.add_option("--time", options->table_options.time_column,
                      "Column with the lifetimes. Default: detected from the header");
@@ -259,6 +295,7 @@ void add_fit_command(Command& program) {
                      "Confidence level of the intervals. Default: 95%");
   command.add_option("--svg", options->svg_path,
                      "Write a plot of the survival curves to this SVG file");
+  add_history_fit_options(command, options->history);
   add_color_option(command, options->output);
   command.set_action([options] { return execute_fit(*options); });
 }

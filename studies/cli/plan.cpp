@@ -95,9 +95,10 @@ bool names_topology(const std::string& name) {
 }
 
 std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& options) {
-  if (!options.store_path.empty() || is_mpi_job())
+  if (!options.store_path.empty() || is_mpi_job()) {
     throw report::UsageError(
         "--store and MPI need a study file; a topology is searched on one machine");
+  }
   const LoadedInput input = load_input_to_change({{options.study_path_or_name}});
   if (!without_empty_domains(input.loaded).topology) return std::nullopt;
   for (const std::string& path : {options.report_path, options.design_path}) {
@@ -163,10 +164,11 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
                                           ? search_printing_errors(options)
                                           : load_study_printing_errors(options.study_path_or_name);
   if (!loaded || !loaded->study) return kBadInput;
-  if (!options.design_path.empty())
+  if (!options.design_path.empty()) {
     report::check_output_path(options.design_path,
                               {loaded->texts.study_path, loaded->texts.topology_path,
                                loaded->texts.catalogue_path, options.store_path});
+  }
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
   loaded->texts.rare_event_sampling_disabled = options.monte_carlo_only;

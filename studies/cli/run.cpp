@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/cli/history.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/not_markovian.hpp"
@@ -18,6 +19,7 @@
 #include "studies/estimate/symmetric_shares.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"
 #include "studies/report/summary/assumed.hpp"
@@ -34,6 +36,7 @@ namespace {
 
 struct RunOptions {
   InputOptions input;
+  HistoryOptions history;
   std::uint64_t runs = 0;
   std::string horizon;
   std::string seed = "1";
@@ -249,8 +252,33 @@ ExactSolution solve_for_exact_check(const Topology& topology, const System& syst
   }
 }
 
+std::optional<Backtest> check_against_history(const RunOptions& options, const Topology& topology,
+                                              const System& system, const Campaign& campaign) {
+  if (options.history.files.empty()) return std::nullopt;
+  for (const std::string& path : {options.report_path, options.per_run_csv_path})
+    report::check_output_path(path, options.history.files);
+  const Backtest observed = read_service_history(options.history, topology);
+  StatusLine status(options.output);
+  return run_backtest(observed, system, campaign,
+                      [&](const Campaign& runs, const Progress& done) { status.show(runs, done); });
+}
+
+report::RunSummaryText summary_with_history(const report::RunReportData& report,
+                                            const report::SummaryOptions& options,
+                                            const std::optional<Backtest>& backtest) {
+  report::RunSummaryText summary = report::make_summary(report, options);
+  if (!backtest) return summary;
+  const auto last_section = std::ranges::find(summary.lines.rbegin(), summary.lines.rend(), true,
+                                              &report::SummaryLine::starts_section);
+  summary.lines.insert(
+      last_section == summary.lines.rend() ? summary.lines.begin() : last_section.base() - 1,
+      report::backtest_line(*backtest, options.language));
+  return summary;
+}
+
 void write_html_report(const RunOptions& options, const LoadedInput& input,
-                       const report::RunReportData& report, const CampaignResult& result) {
+                       const report::RunReportData& report, const CampaignResult& result,
+                       const std::optional<Backtest>& backtest) {
   const LoadResult& loaded = input.loaded;
   report::SummaryOptions summary = summary_options(options, input);
   summary.medium = report::Medium::window;  // the reader of a report has no command line at hand
@@ -260,7 +288,7 @@ void write_html_report(const RunOptions& options, const LoadedInput& input,
                             ? loaded.source.text()
                             : to_expanded_yaml_text(*loaded.topology, loaded.data_files),
        .report = report,
-       .summary = report::make_summary(report, summary),
+       .summary = summary_with_history(report, summary, backtest),
        .convergence = result.convergence,
        .language = summary.language,
        .has_charts = !options.omit_charts,
@@ -337,13 +365,23 @@ void check_report_option(const RunOptions& options, const LoadedInput& input) {
 }
 
 std::string format_result(const RunOptions& options, const report::RunReportData& report,
-                          double elapsed_s) {
+                          double elapsed_s, const std::optional<Backtest>& backtest) {
   const report::OutputOptions& output = options.output;
-
-  return output.json ? report::report_json(report)
-         : report::wants_text_output(output)
-             ? report::report_text(report, report::AnsiStyle(output), elapsed_s)
-             : report::report_csv(report, output.dataframe_csv);
+  if (output.json) {
+    if (!backtest) return report::report_json(report);
+    Json json = Json::parse(report::report_json(report));
+    json["history"] = report::backtest_json(*backtest);
+    return json.dump(2) + "\n";
+  }
+  const report::AnsiStyle style(output);
+  const std::string history =
+      backtest ? "\n" + report::summary_lines_text(
+                            {report::backtest_line(*backtest, report::Language::english)}, style)
+               : "";
+  if (report::wants_text_output(output))
+    return report::report_text(report, style, elapsed_s) + history;
+  report::print_stderr("{}", history);
+  return report::report_csv(report, output.dataframe_csv);
 }
 
 int check_objectives(const Estimates& estimates, double required_share, const RunOptions& options) {
@@ -383,6 +421,7 @@ int execute_run(const RunOptions& options) {
   }
 
   if (!options.report_path.empty()) check_report_option(options, input);
+  const auto backtest = check_against_history(options, *topology, system, campaign);
   StatusLine status(options.output);
   CampaignResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
     disable_forced_exit();
@@ -404,19 +443,28 @@ int execute_run(const RunOptions& options) {
   if (uncertainty) report.input_uncertainty = &*uncertainty;
   if (should_print_short_summary(options)) {
     report::write_output(
-        "-", report::summary_text(report::make_summary(report, summary_options(options, input)),
-                                  report::AnsiStyle(options.output)));
+        "-", report::summary_text(
+                 summary_with_history(report, summary_options(options, input), backtest),
+                 report::AnsiStyle(options.output)));
   } else {
-    print_result(format_result(options, report, elapsed_s), input, options.output);
+    print_result(format_result(options, report, elapsed_s, backtest), input, options.output);
   }
   if (!options.report_path.empty() && outcome.summary.runs > 0)
-    write_html_report(options, input, report, result);
+    write_html_report(options, input, report, result, backtest);
   if (!options.per_run_csv_path.empty())
     write_per_run_csv(options.per_run_csv_path, system, outcome.summary);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run finished within --time-limit");
   if (!parse_required_pass_fraction(options)) return kSuccess;
   return check_objectives(estimates, report.required_pass_fraction, options);
+}
+
+RunOptions completed_options(RunOptions options) {
+  options.command_line = command_line_text();
+  options.history.records.keeps_planned_work = !options.random_failures_only;
+  if (!options.history.files.empty())
+    options.history.observation.until = std::exchange(options.run_ending_event, {});
+  return options;
 }
 
 void add_run_output_options(Command& command, RunOptions& options) {
@@ -473,7 +521,7 @@ void add_run_command(Command& program) {
       "Also print the probability of being up at this time, such as 10h. Repeatable");
   command.add_option(
       "--until", options->run_ending_event,
-      "Event that ends each run; only first-outage is accepted. Default: run to the horizon");
+      "first-outage ends each run at its first outage. With --history, the date on which it ends");
   command.add_option(
       "--precision", options->target_precision,
       "Stop when the confidence interval is within this share of the estimate, such as 5%");
@@ -497,10 +545,8 @@ void add_run_command(Command& program) {
                   "Number of samples to draw from the inputs' uncertainty ranges, such as 60")
       .in_range(std::size_t{20}, std::size_t{100'000});
   add_run_output_options(command, *options);
-  command.set_action([options] {
-    options->command_line = command_line_text();
-    return execute_run(*options);
-  });
+  add_backtest_options(command, options->history);
+  command.set_action([options] { return execute_run(completed_options(*options)); });
 }
 
 }  // namespace nines::cli

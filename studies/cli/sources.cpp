@@ -86,10 +86,13 @@ std::string format_sources_header(const Topology& topology, const InputSensitivi
   };
   const auto sourced_count = count_inputs(&NumericModelInput::cites_evidence);
   const auto guessed_count = count_inputs(&NumericModelInput::is_guess);
+  const auto measured_count =
+      count_inputs([](const NumericModelInput& input) { return input.has_citation_tag("own"); });
   std::string out = fmt::format(
-      "{} has {}: {} with a source, {} guessed (round numbers), {} without a source\n",
+      "{} has {}: {} with a source{}, {} guessed (round numbers), {} without a source\n",
       style.bold(topology.name), report::format_count(analysis.effects.size(), "input"),
-      sourced_count, guessed_count, std::ssize(analysis.effects) - sourced_count - guessed_count);
+      sourced_count, measured_count > 0 ? fmt::format(" ({} measured)", measured_count) : "",
+      guessed_count, std::ssize(analysis.effects) - sourced_count - guessed_count);
   if (analysis.baseline.services.empty()) return out;
   double downtime_s = 0.0;
   bool has_requests = false;

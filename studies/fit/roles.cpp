@@ -262,7 +262,7 @@ class ColumnRoleFinder {
         columns_[*begin].header_cell.span,
         Message("the periods from '{}' to '{}' are read as {}", columns_[*begin].name,
                 columns_[*end].name, are_outages ? "outages, because they are short" : "lifetimes"),
-        are_outages ? "add --periods lifetimes if they are times to failure"
+        are_outages ? "add --periods lifetimes if the units were running in these periods"
                     : "add --periods outages if they are times to repair");
     return are_outages;
   }

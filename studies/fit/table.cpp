@@ -50,6 +50,7 @@ class LifetimeReader {
       read_table();
     }
     report_cell_problems();
+    result_.is_outage_log = roles_.is_outage_log;
     result_.diagnostics = diagnostics_.sorted();
     if (diagnostics_.has_errors()) result_.groups.clear();
     return std::move(result_);

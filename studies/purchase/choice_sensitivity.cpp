@@ -220,17 +220,19 @@ void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& l
   for (const std::size_t design : designs) {
     const LazilyCompiledTopologyPtr topology =
         load_design_keeping_removed_entries(*loaded.study, *loaded.base_topology, design).topology;
-    if (topology)
+    if (topology) {
       add_input_assumptions(*topology, assumptions,
                             purchase.search ? InputScope::series : InputScope::entry);
+    }
     topologies.resize(assumptions.size(), topology);
   }
   if (!purchase.is_conclusive || (!purchase.chosen_index && purchase.designs.size() > 1)) return;
   sort_stably(designs, {},
               [&](std::size_t d) { return std::fabs(purchase.designs[d].cost_vs_best.value); });
-  for (const std::size_t design : first_n(designs, kMaxDesignsForInfluence))
+  for (const std::size_t design : first_n(designs, kMaxDesignsForInfluence)) {
     add_influences(load_design_topology(*loaded.study, *loaded.base_topology, design), options,
                    purchase);
+  }
   const bool does_influence_decide = is_decided_by_downtime(purchase, purchase.designs[best]) &&
                                      !differs_from_plain_year(purchase, purchase.designs[best]);
   std::vector<std::size_t> order;

@@ -145,9 +145,10 @@ class Reviewer {
     for (const auto& [result, alone, is_decided] : candidates_) {
       if (before && result.lost_writes && result.verdict != ChangeVerdict::advised &&
           result.verdict != ChangeVerdict::overlaps &&
-          result.lost_writes->high < 0.5 * before->value)
+          result.lost_writes->high < 0.5 * before->value) {
         found.push_back(
             {result.change, *before, *result.lost_writes, result.saved_s[result.main_entry]});
+      }
     }
     return found;
   }

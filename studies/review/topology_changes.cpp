@@ -53,9 +53,10 @@ class TopologyChangeLister {
           add(steps, tier.name, reason_for(tier, steps.front()));
       }
     }
-    if (is_full())
+    if (is_full()) {
       result_.remaining_risks.push_back(
           {"only the first {} changes were tried", kMaxReviewedChanges});
+    }
     result_.sources = {file_.source};
     result_.topology_yaml = generator_->today().source.text();
     result_.topology_folder = file_.data_files.directory;

@@ -413,9 +413,10 @@ std::vector<DesignOption> list_input_options(const LoadResult& design) {
     if (input.key_path.starts_with("parts")) continue;
     NumericModelInput shared = input;
     shared.key_path = path_of_series(input.key_path);
-    if (std::ranges::count(options, shared.key_path, &DesignOption::key_path) == 0)
+    if (std::ranges::count(options, shared.key_path, &DesignOption::key_path) == 0) {
       options.push_back(
           {OptionKind::input, shared.display_name(), shared.key_path, input.text_as_written});
+    }
   }
   return options;
 }

@@ -113,6 +113,8 @@ with tempfile.TemporaryDirectory() as folder:
     (work / "keepalived.conf").write_text(blocks(guides / "import-keepalived.md", "keepalived")[0])
     shutil.copytree(guides / "chart", work / "chart")
     (work / "fleet.csv").write_text(blocks(guides / "fit.md", "csv")[0])
+    for name, text in zip(("incidents.csv", "outages.csv"), blocks(guides / "own-records.md", "csv")):
+        (work / name).write_text(text)
     (work / "docs" / "reference").mkdir(parents=True)
     for place in ("topologies", "studies"):
         (work / place).mkdir()

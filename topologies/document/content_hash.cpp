@@ -57,7 +57,8 @@ class CanonicalSettingsFormatter {
       cached_text_.clear();
       for (const auto* entry : in_hash_order(map.settings->values)) {
         const auto& [key, setting] = *entry;
-        if (!is_inheritance_key(key) && map.derived_settings.count(key) == 0)
+        if (!is_inheritance_key(key) && map.derived_settings.count(key) == 0 &&
+            !is_only_drawn(*map.settings, key))
           append_setting(cached_text_, key, setting);
       }
     }
@@ -66,15 +67,21 @@ class CanonicalSettingsFormatter {
 
   std::string to_text(const Settings& settings) const {
     std::string out = "{";
-    for (const auto* entry : in_hash_order(settings.values))
-      append_setting(out, entry->first, entry->second);
+    for (const auto* entry : in_hash_order(settings.values)) {
+      if (!is_only_drawn(settings, entry->first)) append_setting(out, entry->first, entry->second);
+    }
     return out + "}";
   }
 
  private:
+  /// True for the `calls` of a group. That of an alert names a crew, and affects results.
+  static bool is_only_drawn(const Settings& owner, const std::string& key) {
+    return key == kCallsKey && owner.values.count("policy") > 0;
+  }
+
   void append_setting(std::string& out, const std::string& key, const Setting& setting) const {
     const auto* table = std::get_if<std::vector<TableEntry>>(&setting.value);
-    if (key == kTitleKey || key == kCallsKey || (table != nullptr && table->empty())) return;
+    if (key == kTitleKey || (table != nullptr && table->empty())) return;
     if (ignored_keys_ != nullptr && (is_inheritance_key(key) || contains(*ignored_keys_, key)))
       return;
     // "?" marks a default, as writing the same value can change results (`serves_at_least`).

@@ -9,6 +9,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/spellings.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/document/inputs.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/standard_spellings.hpp"
@@ -218,6 +219,8 @@ class KeyPathMatcher {
     std::string key = written_key;
     for (const MapSchema* schema : schemas) key = standard_key_in(*schema, key);
     const std::vector<const Parameter*> parameters = parameters_named(schemas, key);
+    if (path_.substr(cursor.offset) == kCitationKey && cursor.offset > 0)
+      return static_cast<void>(advance(cursor, key, key.size(), nullptr));
     if (parameters.empty()) {
       std::vector<std::string> keys;
       for (const MapSchema* schema : schemas) {
@@ -432,6 +435,21 @@ void rotate_round_robin_domains(YamlValue& node, std::size_t rotation, bool is_s
   }
 }
 
+/// Sets `source`, the citations of `map`. They then also hold for values that were overridden
+/// before. Keys that `citations` does not name keep their source.
+void set_citations(YamlValue& map, YamlValue& source, YamlValue citations) {
+  const bool is_for_all = citations.kind != YamlValue::Kind::map;
+  for (auto& [key, value] : map.entries) {
+    const YamlValue* const old = source.text.empty() ? source.find(key.text) : &source;
+    if (is_for_all || citations.find(key.text) != nullptr) {
+      value.is_set_by_option_or_sweep = false;
+    } else if (old != nullptr && &value != &source) {
+      citations.entries.push_back({key, *old});
+    }
+  }
+  source = std::move(citations);
+}
+
 /// Applies changes whose paths name entries exactly as they are written, or name new entries.
 void apply_to_written_entries(const std::vector<DocumentChange>& changes, YamlValue& root) {
   std::vector<std::size_t> search_starts;  // by depth in the path
@@ -446,10 +464,12 @@ void apply_to_written_entries(const std::vector<DocumentChange>& changes, YamlVa
     const Parameter* table = nullptr;  // not null if the next key names an entry of this table
     YamlValue* parent = nullptr;
     bool is_map = false;
+    bool is_citation = false;
     for (std::size_t depth = 0; depth < change.path.size(); ++depth) {
       const std::string& key = change.path[depth];
       parent = node;
       is_map = table != nullptr && depth > 1;
+      is_citation = table == nullptr && key == kCitationKey;
       const SourceSpan span = change.keeps_source_span_of_value ? change.value.span : node->span;
       node = &find_or_add_entry(*node, key, schemas, span, search_starts[depth]);
       if (table != nullptr) {
@@ -475,6 +495,10 @@ void apply_to_written_entries(const std::vector<DocumentChange>& changes, YamlVa
     }
     mark_as_overridden(value);
     if (!change.keeps_source_span_of_value) set_span(value, node->span);
+    if (is_citation) {
+      set_citations(*parent, *node, std::move(value));
+      continue;
+    }
     *node = change.merges_with_existing ? extend_type(*node, value) : std::move(value);
   }
 }

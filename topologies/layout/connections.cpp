@@ -94,9 +94,10 @@ std::vector<DiagramConnection> list_connections(const Topology& topology) {
   }
   for (const Relation& relation : list_dependencies(topology)) {
     for (const std::size_t from : topology.leaf_components(relation.from)) {
-      for (const std::size_t to : topology.leaf_components(relation.to))
+      for (const std::size_t to : topology.leaf_components(relation.to)) {
         add(DiagramConnection::Kind::dependency, "needs:" + topology.name_of(relation.from), from,
             to);
+      }
     }
   }
   return connections;

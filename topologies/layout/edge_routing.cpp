@@ -232,9 +232,10 @@ void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
       layout.edges.push_back({std::move(connection), {}});
   }
   LinksByEndpoints links;
-  for (TableLayout::Edge& edge : layout.edges)
+  for (TableLayout::Edge& edge : layout.edges) {
     links[std::minmax(edge.connection.from_component, edge.connection.to_component)].push_back(
         &edge);
+  }
   ArrowRouter arrows(layout);
   if (links.empty()) add_request_arrows(layout, topology, RequestHopFilter::all, arrows);
   if (hide_links_within_domains(topology, links))

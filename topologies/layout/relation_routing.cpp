@@ -86,9 +86,10 @@ class RelationRouter {
       if (row.group && !row.is_box)
         solids_.push_back({0.0, row.box.centre().y - 20, layout.row_title_width - 24, 40.0});
     }
-    for (const TableLayout::Column& column : layout.columns)
+    for (const TableLayout::Column& column : layout.columns) {
       solids_.push_back(
           {column.box.x + 12, column.box.y + 10, estimate_text_width(column.name, 8.4), 20.0});
+    }
     for (const Polyline& arrow : layout.request_arrows)
       append(taken_ports_, Polyline{arrow.front(), arrow.back()});
   }

@@ -75,9 +75,10 @@ void arrange_in_layers(std::span<DiagramRowContents> rows, CallersByGroup& calle
         mean += offsets[caller] / static_cast<double>(callers[*row.group].size());
       return std::pair(!row.is_box(), mean);
     });
-    for (std::size_t i = 0; i < layer.size(); ++i)
+    for (std::size_t i = 0; i < layer.size(); ++i) {
       offsets[*layer[i].group] =
           static_cast<double>(i) - 0.5 * static_cast<double>(layer.size() - 1);
+    }
     next = std::ranges::move(layer, next).out;
   }
 }

@@ -88,9 +88,10 @@ class SweepChartBuilder {
     }
     for (std::size_t f = 0; f < study_.factors.size(); ++f) {
       const Factor& factor = study_.factors[f];
-      if (is_held(f))
+      if (is_held(f)) {
         chart().subtitle += "; " + factor.display_name() + " = " +
                             factor.levels[*level(view_.anchor_design, f)].display_name();
+      }
     }
     return std::move(result_);
   }
@@ -203,9 +204,10 @@ class SweepChartBuilder {
     const auto scaled = [&](double value) {
       return value_axis_.is_logarithmic ? std::log(value) : value;
     };
-    if (least_ <= most_)
+    if (least_ <= most_) {
       chart().subtitle =
           i18n_("from {} to {}; a stronger colour is worse", text(least_), text(most_));
+    }
     for (std::size_t d = 0; d < values_.size(); ++d) {
       if (!values_[d]) continue;
       const double value = values_[d]->value;

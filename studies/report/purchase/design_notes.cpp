@@ -48,9 +48,10 @@ std::string redundant_design_text(const Localiser& i18n, const PurchaseAnalysis&
 SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {
   SummaryLines lines;
   if (!purchase.chosen_index) return lines;
-  if (purchase.search)
+  if (purchase.search) {
     lines.push_back({i18n("Steps"),
                      i18n(join_steps(purchase.search->steps_by_design[*purchase.chosen_index]))});
+  }
   const std::string placement =
       placement_text(i18n, *purchase.designs[*purchase.chosen_index].compiled->topology);
   if (!placement.empty()) lines.push_back({i18n("Placement"), placement});
@@ -86,9 +87,10 @@ SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchas
     lines.push_back({i18n("Closest"), i18n(search.steps_to_best_guess)});
   if (!search.unpriced.empty())
     warn(i18n("not tried, because they have no `cost`: {}", names(search.unpriced)));
-  if (!search.tiers_without_capacity.empty())
+  if (!search.tiers_without_capacity.empty()) {
     warn(i18n("one member of {} is taken to carry any load; set `capacity` or `min_healthy`",
               names(search.tiers_without_capacity)));
+  }
   return lines;
 }
 

@@ -302,9 +302,10 @@ std::string PurchaseReportFormatter::input_value_text(const std::string& text_as
     for (const TopologyService& service : best_design()->compiled->topology->services) {
       if (service.has_workload()) units.insert(service.spec.workload->unit.value_or(""));
     }
-    if (units.size() == 1 && !units.begin()->empty())
+    if (units.size() == 1 && !units.begin()->empty()) {
       text =
           escape_html(text_as_written.substr(0, text_as_written.size() - 2) + " " + *units.begin());
+    }
   }
   for (std::size_t i = 1; i < text.size(); ++i) {  // keep each number with its unit
     if (text[i] == ' ' && text[i - 1] >= '0' && text[i - 1] <= '9') text.replace(i, 1, "\u00a0");

@@ -212,9 +212,10 @@ ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
   }
   std::erase(sentences, "");
   ReportSection section{p.i18n("How bad can it get?"), {join(sentences, " ")}};
-  if (const std::vector<std::string>& spofs = p.purchase.spofs; !spofs.empty())
+  if (const std::vector<std::string>& spofs = p.purchase.spofs; !spofs.empty()) {
     section.paragraphs.push_back(
         p.i18n("Single points of failure: {}.", escape_html(p.i18n.join_names(spofs))));
+  }
   append(section.paragraphs, data_loss_paragraphs(p));
   section.paragraphs.push_back(worst_year_text(p));
   section.paragraphs.push_back(overload_start_month_text(p));

@@ -199,9 +199,10 @@ class ReviewWriter {
     if (imported_.topology_folder) add(i18n_.in_context("review")("change"), i18n_(change.title));
     add(i18n_.in_context("review")("price"), i18n_(change.price));
     if (reviewed.lost_writes &&
-        reviewed.lost_writes->value + review_.lost_writes.value_or(Estimate{}).value > 0)
+        reviewed.lost_writes->value + review_.lost_writes.value_or(Estimate{}).value > 0) {
       add(i18n_.in_context("review")("loses"),
           i18n_("{} writes a year", writes(*reviewed.lost_writes)));
+    }
     add(i18n_("write"), i18n_(change.edit));
     if (const std::vector<std::string> names = object_names(change); names.size() > 1)
       add(i18n_("in"), i18n_.join_names(names, kMaxObjectsOfAdvice));

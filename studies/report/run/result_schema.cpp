@@ -5,6 +5,7 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
+#include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
 
@@ -165,6 +166,7 @@ std::string run_output_schema() {
       {"range_with_input_uncertainty", map_schema_of(map_schema_of(object_schema_of(
                                            {{"low", kNumberType}, {"high", kNumberType}})))},
       {"assumed_repair_s", kNumberType},
+      {"history", backtest_schema()},
       {"import", import_summary_schema()}};
   return schema_document_text(
       "result of nines run",

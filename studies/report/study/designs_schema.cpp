@@ -47,7 +47,9 @@ Json search_schema(const Json& design_number) {
            {"unpriced", with_description(texts, "Not tried, because they have no price")},
            {"steps",
             with_description(array_schema_of(texts), "By design: the steps from today's design")},
-           {"cheapest_without_spof", design_number}}),
+           {"cheapest_without_spof",
+            with_description(design_number,
+                             "The cheapest design without a single point of failure")}}),
       "The search, if the input is a topology");
 }
 

@@ -9,9 +9,9 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/study/definition/bounds.hpp"
+#include "studies/study/definition/factor_reading.hpp"
 #include "studies/study/definition/read_study.hpp"
 #include "studies/study/definition/study_hints.hpp"
-#include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/quantity.hpp"
@@ -28,18 +28,6 @@ void shift_source_spans_past_study_file(YamlValue& node) {
   node.span.end += kMaxDocumentBytes;
   for (YamlValue& item : node.items) shift_source_spans_past_study_file(item);
   for (MapEntry& entry : node.entries) shift_source_spans_past_study_file(entry.value);
-}
-
-/// Returns the `title` of a factor or a choice, or "" if it has none.
-std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
-  const YamlValue* const title = owner.find(kTitleKey);
-  if (title == nullptr) return {};
-  const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
-  if (title->kind != YamlValue::Kind::scalar || std::ranges::any_of(title->text, is_control)) {
-    diagnostics.add_error(title->span,
-                          "the title must be a single line without control characters");
-  }
-  return title->text;
 }
 
 /// Reads the sections of a study file, in dependency order.
@@ -415,7 +403,8 @@ class StudyReader {
         if (entry.key.text == name.name) range_section = section;
       }
     }
-    const std::optional<Tier> tier = tier_to_spread(name.name, !range_section.empty());
+    const std::optional<Tier> tier =
+        range_section.empty() ? tier_named(*loaded_study_.base_topology, name.name) : std::nullopt;
     factor.counts_members = tier.has_value();
     if (range_section.empty() && !tier) {
       diagnostics_.add_error(
@@ -438,37 +427,10 @@ class StudyReader {
     }
   }
 
-  /// Returns the members that `name` counts, if it is a group or the pattern of its members.
-  std::optional<Tier> tier_to_spread(const std::string& name, bool is_declared_range) const {
-    const LoadResult& base = *loaded_study_.base_topology;
-    if (is_declared_range || !base.topology) return std::nullopt;
-    for (const Tier& tier : find_tiers(*base.topology)) {
-      const YamlValue* const pattern = find_node(base.root, {"groups", tier.name, "members"});
-      std::vector<std::string> members;
-      for (const TopologyComponent* const member : tier.members) members.push_back(member->name);
-      const bool is_named = tier.name == name || (pattern != nullptr && pattern->text == name) ||
-                            std::ranges::is_permutation(members_of(name), members);
-      if (is_named && tier.is_resizable) return tier;
-    }
-    return std::nullopt;
-  }
-
   FactorLevel spread_level(const Tier& tier, const YamlValue& value, double size) {
-    const LoadResult& base = *loaded_study_.base_topology;
-    const ChangeGenerator generator(base);
-    const LoadResult resized =
-        size > static_cast<double>(tier.members.size() + kMaxAddedMembers)
-            ? LoadResult{base.source}
-            : generator.apply(
-                  base, generator.resize(*base.topology, tier, static_cast<std::size_t>(size)));
     FactorLevel level{value.text, {}, size};
-    if (!resized.topology) {
-      diagnostics_.add_error(
-          value.span, Message("group '{}' cannot have {} members", tier.name, value.text),
-          Message("it needs {}, and at most {} can be added", tier.needed, kMaxAddedMembers));
-      return level;
-    }
-    for (const auto& [path, yaml] : differing_values(base, resized)) {
+    for (const auto& [path, yaml] :
+         values_for_size(*loaded_study_.base_topology, tier, size, value.span, diagnostics_)) {
       append(level.topology_changes,
              read_changes(resolve_paths({{path, value.span}}, UndeclaredNamePolicy::allow),
                           parse_yaml(SourceText("", yaml), diagnostics_)));

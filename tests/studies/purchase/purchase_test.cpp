@@ -53,8 +53,9 @@ TEST(Purchase, SecondPowerFeedBreaksEvenAtTheCalculatedDowntimePrice) {
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(has_text(text, "Buy: second feed (new)"));
   EXPECT_TRUE(has_text(text, "No second feed: saves 4,000 EUR over two years, but loses 6,"));
-  EXPECT_TRUE(has_text(
-      text, "Time to failure of feed-a: 6 months. At 1 year, the choice is no second feed."));
+  // 4 h at 400 EUR/h cost as much as the second feed, 2,000 EUR a year, once in 0.8 years.
+  EXPECT_NEAR(std::stod(purchase.find_tipping_point(feed_mttf)->threshold_text), 0.8, 0.05);
+  EXPECT_TRUE(has_text(text, "Time to failure of feed-a (cut): 6 months. Above about 0."));
   EXPECT_TRUE(has_text(
       text,
       "4 inputs for failures and repairs: 1 from your records, 1 guessed, 2 without a source."));

@@ -67,11 +67,11 @@ TEST(ReviewCommand, WritesMarkdownInKorean) {
       << review.stdout_text;
 }
 
-TEST(ReviewCommand, SaysWhatToUseForATopology) {
+TEST(ReviewCommand, AdvisesNothingForARedundantTopology) {
   const CommandResult review = run_nines_cli("review web-shop");
-  EXPECT_EQ(review.exit_code, 3);
-  EXPECT_EQ(review.stdout_text, "");
-  EXPECT_NE(review.stderr_text.find("`nines spof`"), std::string::npos) << review.stderr_text;
+  EXPECT_EQ(review.exit_code, 0);
+  EXPECT_NE(review.stdout_text.find("no change that nines tried"), std::string::npos)
+      << review.stdout_text;
 }
 
 TEST(ReviewCommand, PrintsWhatIsKnownAtTheTimeLimit) {

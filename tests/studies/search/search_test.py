@@ -130,7 +130,7 @@ class Plan(CommandTest):
 
     def test_an_in_sync_set_saves_writes_without_a_third_member(self):
         self.assertEqual(self.steps(DATABASE + "costs: {lost_write: 100 USD}\n"),
-                         "replicate db to an in-sync set")
+                         "move db-2 to dc-1; replicate db to an in-sync set; give up dc-2")
 
     def test_a_witness_in_an_empty_site_is_cheaper_than_a_third_member(self):
         text = with_type(DATABASE, "witness: {like: server, cost: {run: 50 USD/y}}")

@@ -29,9 +29,10 @@ void describe_group_steps(const Topology& from, const Topology& to, std::vector<
       if (modes[0] == "asynchronous") steps.push_back({"replicate {} asynchronously", name});
       if (modes[0] == "in_sync_set") steps.push_back({"replicate {} to an in-sync set", name});
     }
-    if (group.quorum_witness && !old->quorum_witness)
+    if (group.quorum_witness && !old->quorum_witness) {
       steps.push_back(
           {"make {} the witness of {}", to.components[*group.quorum_witness].name, name});
+    }
     if (group.backup_keepers.size() > old->backup_keepers.size())
       steps.push_back({"back up {} off site every day (restore: 8 h, a guess)", name});
   }

@@ -341,9 +341,10 @@ ChangeSteps ChangeGenerator::smallest_fix(const LoadResult& design, const std::s
   if (exposed->has_network_role(NetworkRole::domain)) {
     ChangeSteps& moves = candidates.emplace_back();
     for (const Tier& tier : find_tiers(topology)) {
-      if (tier.is_movable)
+      if (tier.is_movable) {
         append(moves,
                spread_evenly(topology, tier, domains_for(topology, tier), tier.members.size()));
+      }
     }
     candidates.push_back(cover_domain(topology, exposed->declared_name()));
   }

@@ -27,7 +27,7 @@ void flatten_settings(FlatSettings& values, const std::string& prefix, const Set
     const std::string name = prefix + key;
     // Skip `members`: a change of membership already shows as added or removed components.
     if (setting.is_default || key == "source" || key == "members" || key == "type" ||
-        key == kTitleKey || key == kCallsKey)
+        key == kTitleKey || (key == kCallsKey && settings.has("policy")))
       continue;
     // Skip request paths and dependencies, whose text differs between `db` and `[db]`.
     if (std::holds_alternative<std::vector<TaggedNames>>(setting.value)) continue;

@@ -148,7 +148,7 @@ TEST(RunReport, HasNoEnglishWordsInKorean) {
 TEST(RunReport, WithoutChartsKeepsTheTables) {
   const std::string html = report_of_run(kShopYaml, {.has_charts = false});
   EXPECT_FALSE(has_text(html, "<svg"));
-  EXPECT_TRUE(has_text(html_as_text(html), "Time to repair of db|4 h|"));
+  EXPECT_TRUE(has_text(html_as_text(html), "Time to repair of db (disk)|4 h|"));
 }
 
 TEST(RunReport, HasNoPageForApprovalIfRunsAreShorterThanAYear) {

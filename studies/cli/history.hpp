@@ -1,0 +1,30 @@
+// The parts of `nines fit` and `nines run` that read operating records.
+#pragma once
+
+#include "studies/cli/command.hpp"
+#include "studies/fit/history/outages.hpp"
+#include "studies/run/backtest.hpp"
+#include "topologies/document/topology.hpp"
+
+namespace nines::cli {
+
+struct HistoryOptions {
+  std::vector<std::string> files;
+  history::RecordOptions records;
+  history::Observation observation;
+  std::string failure_mode_path;  ///< `fit`: for the printed `--set` options
+  std::string outages_path;       ///< `fit`: a CSV file to write
+  std::string service;            ///< `run`: whose records they are
+};
+
+void add_history_fit_options(Command& command, HistoryOptions& options);
+/// True if there are several files, or one of the options above is given.
+bool asks_for_history_fit(const HistoryOptions& options);
+/// `first_text` is the content of the first file, which may have come from a pipe.
+void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence);
+
+void add_backtest_options(Command& command, HistoryOptions& options);
+/// Returns the observed figures, and prints to standard error what was joined or left out.
+Backtest read_service_history(const HistoryOptions& options, const Topology& topology);
+
+}  // namespace nines::cli

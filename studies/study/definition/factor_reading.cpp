@@ -1,0 +1,51 @@
+#include "studies/study/definition/factor_reading.hpp"
+
+#include <algorithm>
+
+#include "models/declarations/title.hpp"
+#include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/range_edits.hpp"
+
+namespace nines {
+
+std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
+  const YamlValue* const title = owner.find(kTitleKey);
+  if (title == nullptr) return {};
+  const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
+  if (title->kind != YamlValue::Kind::scalar || std::ranges::any_of(title->text, is_control)) {
+    diagnostics.add_error(title->span,
+                          "the title must be a single line without control characters");
+  }
+  return title->text;
+}
+
+std::optional<Tier> tier_named(const LoadResult& base, const std::string& name) {
+  if (!base.topology) return std::nullopt;
+  for (const Tier& tier : find_tiers(*base.topology)) {
+    const YamlValue* const pattern = find_node(base.root, {"groups", tier.name, "members"});
+    std::vector<std::string> members;
+    members.reserve(tier.members.size());
+    for (const TopologyComponent* const member : tier.members) members.push_back(member->name);
+    const bool is_named = tier.name == name || (pattern != nullptr && pattern->text == name) ||
+                          std::ranges::is_permutation(members_of(name), members);
+    if (is_named && tier.is_resizable) return tier;
+  }
+  return std::nullopt;
+}
+
+std::map<std::string, std::string> values_for_size(const LoadResult& base, const Tier& tier,
+                                                   double size, SourceSpan span,
+                                                   Diagnostics& diagnostics) {
+  if (size <= static_cast<double>(tier.members.size() + kMaxAddedMembers)) {
+    const ChangeGenerator generator(base);
+    const LoadResult resized = generator.apply(
+        base, generator.resize(*base.topology, tier, static_cast<std::size_t>(size)));
+    if (resized.topology) return differing_values(base, resized);
+  }
+  diagnostics.add_error(
+      span, Message("group '{}' cannot have {} members", tier.name, size),
+      Message("it needs {}, and at most {} can be added", tier.needed, kMaxAddedMembers));
+  return {};
+}
+
+}  // namespace nines
