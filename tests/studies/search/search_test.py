@@ -15,8 +15,9 @@ from problems import YEAR_H, Problem
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 IS_LONG = "NINES_LONG" in os.environ
-EXAMPLES_WITH_SPOF = """one-server san-hidden-spof aws-managed-services backup-3-2-1
-backup-on-site checkout expired-certificate haproxy-backup-database
+# Those in which a change that `review` knows is worth making.
+EXAMPLES_WITH_SPOF = """one-server san-hidden-spof aws-managed-services
+checkout expired-certificate haproxy-backup-database
 kubernetes-stateful-set l4-switch-pair memcached nginx-passive order-queue rabbitmq-pause-minority
 raid-1 raid-5 raid-6 rds-multi-az redis-min-replicas security-incidents spof-moved
 three-replicas-across-zones two-racks-shared-power two-sites-asynchronous
