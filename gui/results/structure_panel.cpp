@@ -36,6 +36,7 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   start_button_ = new QPushButton;
   start_button_->setObjectName("find-spofs");
   double_button_ = make_button(ButtonRole::outline, "double-spof");
+  double_button_->setText(double_button_text(""));
   overlay_selector_ = new QComboBox;
   overlay_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   service_box_ = new QComboBox;
@@ -253,10 +254,8 @@ void StructurePanel::update_double_button() {
   const auto fix =
       find_redundancy_fix(document_, {report::Remedy::Kind::double_element, to_utf8(name)});
   double_button_->setVisible(fix.has_value());
-  if (fix) {
-    double_button_->setText(
-        fix->button_text(double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name))));
-  }
+  const QString text = double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name));
+  double_button_->setText(fix ? fix->button_text(text) : text);
 }
 
 void StructurePanel::double_current_element() {
