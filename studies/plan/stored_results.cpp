@@ -21,7 +21,7 @@ void add_stored_figures(std::size_t design, std::vector<NamedEstimate> figures,
   }
 }
 
-/// A shard has gaps between its blocks. They are independent, so they are numbered anew.
+/// Renumbers a shard's blocks consecutively, which is valid because blocks are independent.
 std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& designs,
                                           std::uint32_t design) {
   DesignResultAccumulator result(designs.get(design));

@@ -28,7 +28,7 @@ struct Relation {
     calls,
     needs,
     needs_one_of,
-    bridges,     ///< stands in for a peer while its reserve lasts, as a generator does
+    bridges,     ///< a standby with limited runtime, such as a generator for the mains
     fails_with,  ///< a failure domain other than the one in which it is drawn
     fenced_by,
     failover_needs,

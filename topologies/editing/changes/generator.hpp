@@ -59,8 +59,8 @@ class ChangeGenerator {
   std::vector<std::string> domains_for(const Topology& design, const Tier& tier) const;
   /// Returns the changes of one member, and those of the tier's type, replication and safeguards.
   std::vector<ChangeSteps> changes_of(const Topology& design, const Tier& tier) const;
-  /// Returns the changes that give up domains or use others, and place all tiers anew. No single
-  /// member can do that: a second site helps only once every tier is in it.
+  /// Returns changes that redistribute all tiers over another set of domains. Moving one member is
+  /// not enough: a second site helps only once every tier is in it.
   std::vector<ChangeSteps> layouts(const Topology& design) const;
   /// Returns the steps that give `tier` this size, spread over the domains that it uses.
   ChangeSteps resize(const Topology& design, const Tier& tier, std::size_t size) const;

@@ -5,8 +5,8 @@
 
 namespace nines {
 
-/// Replaces each switch, dependency and host of `name` with its counterpart in `domain`. One that
-/// has no counterpart there is kept, so the component still depends on its old place.
+/// Reconnects `name` to the equivalent switches, dependencies and hosts in `domain`. A reference
+/// without an equivalent is kept, so the component still depends on its old place.
 bool relocate_component(EditableYamlText& edit, const std::string& name, const std::string& domain);
 
 }  // namespace nines
