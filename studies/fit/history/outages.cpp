@@ -196,6 +196,12 @@ class OutageFinder {
       for (const auto& [what, subjects] : history_.notes) text += "; " + what + ": " + subjects[0];
       throw std::invalid_argument(text + "\nhint: check the query, --since, --until and --only");
     }
+    // A mistyped pattern would otherwise look like components that never failed.
+    if (named == 0 && !given_.name_pattern.empty() && !records_.by_component.empty()) {
+      throw std::invalid_argument(
+          fmt::format("--only '{}' matches no record\nhint: the records have names such as '{}'",
+                      given_.name_pattern, records_.by_component.begin()->first));
+    }
     if (is_list() ? named > given : given != 0 && named != given) {
       throw std::invalid_argument(
           fmt::format("--components is {}, but the records name {}\nhint: {}, or choose some with "

@@ -113,6 +113,7 @@ class Incidents(RecordTest):
                           ("b", 50, 60, "end not seen")])
         self.assertIn("the records name 2", self.refusal(text, "--components=1", *YEAR))
         self.assertEqual(len(self.outages(text, "--components=1", "--only=b", *YEAR)), 1)
+        self.assertIn("matches no record", self.refusal(text, "--components=1", "--only=c", *YEAR))
 
     def test_planned_work_and_unobserved_time_are_left_out(self):
         text = (f"Host;From;To;Kind\na;{date(60)};{date(120)};crash after planned reboot\n"
