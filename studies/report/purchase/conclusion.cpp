@@ -255,6 +255,10 @@ std::string recommendation_text(const PurchaseReportFormatter& p, const Candidat
     return capitalise(p.i18n.in_context("recommendation")("{}", name));
   const bool is_count = settings.size() == 1 && settings.front().kind == FactorSetting::Kind::count;
   const char* const colon = is_count ? "" : ":";
+  // The name counts owned parts too, so it is not what to order.
+  if (std::ranges::any_of(chosen.costs.parts,
+                          [](const PartCosts& part) { return part.owned_quantity > 0; }))
+    return p.i18n("Choose{} {}", colon, name);
   return has_purchases ? p.i18n("Buy{} {}", colon, name) : p.i18n("Choose{} {}", colon, name);
 }
 

@@ -259,7 +259,7 @@ TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   expect_near_exact(seven_hosts.year_forecasts[2].downtime_s, third_year_downtime_s);
   EXPECT_LT(seven_hosts.year_forecasts[0].downtime_s.value, 60);
   const std::string text = report_as_text(purchase);
-  EXPECT_TRUE(has_text(text, "Buy 7 hosts"));
+  EXPECT_TRUE(has_text(text, "Choose 7 hosts"));  // some are owned
   EXPECT_TRUE(has_text(text, "The load grows from 33 guests to 66 guests; capacity is 70 guests."));
   EXPECT_TRUE(has_text(text, "From month 39 on"));
   // Six hosts carry 60 guests. The load exceeds that in months 32 to 36, about 150 days.
