@@ -80,7 +80,9 @@ Estimate estimate_proportion(double successes, double trials, double confidence)
       failures > 0
           ? boost::math::quantile(boost::math::complement(Beta(successes + 1, failures), tail))
           : 1.0;
-  return {std::min(1.0, successes / trials), low, high};
+  // On underflow, some versions of Boost return the smallest double instead of 0.
+  const bool has_underflow = low <= std::numeric_limits<double>::min();
+  return {std::min(1.0, successes / trials), has_underflow ? 0.0 : low, high};
 }
 
 Estimate estimate_mean(double sum, double sum_of_squares, double max_value,
