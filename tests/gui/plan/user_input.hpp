@@ -9,6 +9,7 @@
 #include <QTabBar>
 
 #include "gui/style/formatting.hpp"
+#include "tests/gui/menu.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test {
@@ -43,7 +44,7 @@ class UserInputTest : public MainWindowTest {
     const QList<QAction*> actions = menu->actions();
     const auto action = std::ranges::find(actions, text, &QAction::text);
     ASSERT_NE(action, actions.end()) << to_utf8(text);
-    QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(*action).center());
+    choose_in_menu(*menu, *action);
     QTest::qWait(1);
   }
   /// Replaces the text of a field, and presses Enter.

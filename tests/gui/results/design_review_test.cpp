@@ -7,6 +7,7 @@
 #include <QScreen>
 
 #include "gui/style/formatting.hpp"
+#include "tests/gui/menu.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 
@@ -79,7 +80,8 @@ TEST_F(DesignReview, ContextMenuRunsAWhatIfComparisonWithoutOneDatabase) {
   auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
   ASSERT_NE(menu, nullptr);
   EXPECT_EQ(to_utf8(menu->actions().front()->text()), "What if: without db-2");
-  click(menu, menu->actionGeometry(menu->actions().front()).center());
+  choose_in_menu(*menu, menu->actions().front());
+  wait_until_idle();
   ASSERT_TRUE(w.compare_page().isVisible());
   const QStringList& summary_texts = w.compare_page().painted_summary().screen_reader_texts();
   EXPECT_TRUE(summary_texts.front().startsWith("Without db-2: site has") &&

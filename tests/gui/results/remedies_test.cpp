@@ -8,6 +8,7 @@
 
 #include "gui/style/formatting.hpp"
 #include "studies/run/simulate.hpp"
+#include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"
 #include "topologies/document/library.hpp"
 
@@ -68,7 +69,7 @@ TEST_F(FindingRemedies, DoublingIsOfferedInTheTabTheContextMenuAndTheStructurePa
   auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
   ASSERT_NE(menu, nullptr);
   EXPECT_EQ(to_utf8(menu->actions().front()->text()), "Double server");
-  QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions()[0]).center());
+  choose_in_menu(*menu, menu->actions().front());
   wait_until_idle();
   EXPECT_EQ(component_count(), 3U);
   click("undo-remedy");
