@@ -1,9 +1,13 @@
 cmake_minimum_required(VERSION 3.25)
-project(nines VERSION 0.2.0 LANGUAGES CXX)
+project(nines VERSION 0.3.0 LANGUAGES CXX)
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 11)
+  message(FATAL_ERROR "GCC ${CMAKE_CXX_COMPILER_VERSION} is too old; nines is tested from GCC 12 on")
+endif()
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # the scan would turn the unity build off
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
@@ -17,13 +21,10 @@ option(NINES_MPI "Run studies on MPI ranks, where MPI is installed" ON)
 option(NINES_PYTHON "Build the Python module, where pybind11 is installed" ${PROJECT_IS_TOP_LEVEL})
 option(NINES_FUZZ "Build the fuzz targets (needs clang)" OFF)
 option(NINES_DCHECKS "Run the slow assertions, for tests" OFF)
+option(NINES_WERROR "Treat warnings as errors, as all presets do" OFF)
+option(NINES_PORTABLE "Link all C++ libraries statically; see scripts/release.sh" OFF)
 
-# Each file would compile the templates of its headers anew: the files of a target are compiled
-# together, which takes a third of the time. Names that a file keeps to itself must therefore be
-# unique within the target. The preset `develop` compiles each file by itself: one that has changed
-# is there sooner.
-option(CMAKE_UNITY_BUILD "Compile the files of a target together" ON)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 40 CACHE STRING "How many files at most")
+include(scripts/build_resources.cmake)
 
 # The compiler cache, where it is installed. What it keeps serves every clone: paths count from the
 # root of the source, or of the project that takes nines as a library.
@@ -46,10 +47,8 @@ set(NINES_DATA_FOLDER ${CMAKE_INSTALL_DATAROOTDIR}/nines)  # below the prefix
 # the trajectory depend on the instruction set.
 add_library(nines_flags INTERFACE)
 target_compile_options(nines_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror -ffp-contract=off
+  -Wall -Wextra -Wpedantic -Wconversion -Wshadow $<$<BOOL:${NINES_WERROR}>:-Werror> -ffp-contract=off
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
-  # The compiler collects its garbage less often: 5 % less time for 250 MB more.
-  $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>
   # Where files are compiled together, clang takes a local name for the shadow of another file's.
   $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${CMAKE_UNITY_BUILD}>>:-Wno-shadow>
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # false alarms of g++ 12: GCC bug 105651
@@ -62,50 +61,14 @@ add_library(nines_hot INTERFACE)
 target_compile_options(nines_hot INTERFACE $<$<CONFIG:Release>:-O2>)
 # nines_quick: code that runs once per topology or per block of runs.
 add_library(nines_quick INTERFACE)
-target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>)
+target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>
+  # Only small functions are inlined, which shortens the build.
+  "$<$<CXX_COMPILER_ID:GNU>:-fno-inline-functions-called-once;--param=max-inline-insns-single=10>")
 # nines_cold: code that runs once per command.
 add_library(nines_cold INTERFACE)
 target_compile_options(nines_cold INTERFACE $<$<CONFIG:Release>:-Og> $<$<CONFIG:Debug>:-O0>)
 
-# Dependencies: all from Debian 12; scripts/packages.txt lists them.
-find_package(Threads REQUIRED)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(gvc REQUIRED libgvc)
-pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
-find_package(fmt REQUIRED)
-find_package(Boost 1.74 REQUIRED)
-find_package(Eigen3 REQUIRED)  # 3.4, or 5
-find_package(TBB REQUIRED)
-find_package(yaml-cpp REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(CLI11 REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_library(SLEEF_LIBRARY sleef REQUIRED)
-find_path(RANDOM123_INCLUDE Random123/philox.h REQUIRED)
-
-# pip (SKBUILD; see pyproject.toml) builds the module for its own Python. Otherwise the module is for
-# the system's Python, which has NumPy and pandas as packages.
-if(SKBUILD)
-  find_package(Python REQUIRED COMPONENTS Interpreter Development.Module)
-  find_package(pybind11 2.10 REQUIRED)
-  set(NINES_PYTHON_FOLDER .)
-elseif(NINES_PYTHON)
-  find_program(PYTHON_EXECUTABLE python3 PATHS /usr/bin NO_DEFAULT_PATH)
-  find_package(pybind11 2.10 QUIET)
-  if(pybind11_FOUND)
-    set(NINES_PYTHON_FOLDER lib/python3/dist-packages)
-  else()
-    message(STATUS "pybind11 is not installed: no Python module")
-  endif()
-endif()
-
-if(NINES_MPI)
-  find_package(MPI QUIET COMPONENTS CXX)
-  if(NOT MPI_CXX_FOUND)
-    message(STATUS "MPI is not installed: studies will use threads only")
-  endif()
-endif()
-include(scripts/libraries_on_demand.cmake)
+include(scripts/dependencies.cmake)
 
 add_subdirectory(engine)
 add_subdirectory(models)
@@ -131,5 +94,8 @@ if(NINES_FUZZ)
 endif()
 if(PROJECT_IS_TOP_LEVEL)
   install(FILES LICENSE RENAME copyright DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT nines)
+  if(NINES_PORTABLE)  # scripts/release.sh writes this file
+    install(FILES ${PROJECT_BINARY_DIR}/THIRD-PARTY-LICENSES DESTINATION nines_data COMPONENT python)
+  endif()
   include(scripts/package.cmake)
 endif()

@@ -2,7 +2,7 @@
 add_library(nines_engine STATIC
   base/check.cpp base/cores.cpp base/deadline.cpp
   base/json.cpp base/message.cpp base/stable_sort.cpp
-  base/text.cpp base/utf8.cpp
+  base/subprocess.cpp base/text.cpp base/utf8.cpp
   random/arithmetic.cpp
   random/composed.cpp random/derived.cpp random/distribution.cpp random/empirical.cpp
   random/simd_kernels.cpp
@@ -18,6 +18,7 @@ add_library(nines_engine STATIC
   run/blocks.cpp
   run/duration_buffers.cpp
   run/fluids.cpp
+  run/ordered_tasks.cpp
   run/signal_function_cache.cpp
   run/signal_function_state.cpp
   run/simulator.cpp
@@ -37,10 +38,12 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
     COMPILE_OPTIONS "-mavx512f;-mavx512dq;$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
   set_source_files_properties(random/simd_kernels.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
 endif()
-target_link_libraries(nines_engine PUBLIC nines_flags fmt::fmt Threads::Threads
-  PRIVATE ${SLEEF_LIBRARY} TBB::tbb PkgConfig::utf8proc)
-target_link_libraries(nines_engine PRIVATE nlohmann_json::nlohmann_json)
-target_include_directories(nines_engine SYSTEM PRIVATE ${RANDOM123_INCLUDE})
+target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boost Threads::Threads
+  PRIVATE external::sleef external::utf8proc nlohmann_json::nlohmann_json)
+# The event loop is one unit, so that its calls can be inlined.
+file(GLOB event_loop run/*.cpp contract/*.cpp random/arithmetic.cpp random/random.cpp)
+set_source_files_properties(${event_loop} PROPERTIES UNITY_GROUP event_loop)
+nines_compile_in_units(nines_engine 600)
 
 # The same models as Markov chains. By itself: what only simulates is built without it.
 add_library(nines_solver STATIC
@@ -62,3 +65,4 @@ add_library(nines_solver STATIC
   solve/steady_state.cpp
   solve/transient.cpp)
 target_link_libraries(nines_solver PUBLIC nines_engine PRIVATE Eigen3::Eigen nines_hot)
+nines_compile_in_units(nines_solver 250)

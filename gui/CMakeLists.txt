@@ -20,6 +20,7 @@ file(GLOB sources CONFIGURE_DEPENDS canvas/*.?pp charts/chart_grid.cpp compare/*
 list(FILTER sources EXCLUDE REGEX "/style/(theme|formatting)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} charts/painted_plot.cpp icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)
+nines_compile_in_units(nines_gui 150)
 
 # Translations, where Qt's tools for them are installed; else the program speaks English.
 if(Qt6LinguistTools_FOUND)

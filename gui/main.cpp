@@ -127,7 +127,7 @@ int main(int argc, char** argv) {
     return kUsageExitCode;
   }
   if (parser.isSet(help)) {
-    std::printf("%s", qPrintable(parser.helpText()));
+    std::printf("%s", qPrintable(parser.helpText().replace("<executable_name>", "nines-gui")));
     return 0;
   }
   if (parser.isSet(version)) {

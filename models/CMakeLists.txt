@@ -4,12 +4,13 @@ file(GLOB sources CONFIGURE_DEPENDS catalogue/*.cpp components/*.cpp declaration
   policies/*.cpp)
 add_library(nines_policies OBJECT ${sources})
 target_link_libraries(nines_policies PRIVATE nines_engine nines_quick)
+nines_compile_in_units(nines_policies 400)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechanisms/*.cpp
   services/*.cpp serving/*.cpp)
 add_library(nines_models STATIC ${sources} $<TARGET_OBJECTS:nines_policies>)
 target_link_libraries(nines_models PUBLIC nines_engine PRIVATE nines_hot)
-set_target_properties(nines_models nines_policies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+nines_compile_in_units(nines_models 400)
 # False alarms of g++ 12 when a small_vector is moved, and inside fmt's buffers (GCC bug 105329).
 foreach(name nines_models nines_policies)
   target_compile_options(${name} PRIVATE

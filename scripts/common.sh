@@ -63,20 +63,29 @@ apt_get() {
   return "$status"
 }
 
+# give_up REASON: ends the script, and names the way that works on any Linux.
+give_up() {
+  cat >&2 <<END
+$1
+To build nines without root, on any Linux, take its dependencies from conda-forge:
+  conda env create -f environment.yml && conda activate nines   # or mamba, or micromamba
+  ./scripts/run.sh checkout
+END
+  exit 4
+}
+
 # need SECTION…: makes sure that the packages of those sections are there.
 need() {
   local missing=() name there
+  command -v apt-get >/dev/null || give_up "This script installs packages only on Debian and Ubuntu."
   there=$(installed)
   for name in $(packages "$@"); do
     grep -qxE "$(sed 's/[.+]/\\&/g' <<<"$name")" <<<"$there" || missing+=("$name")
   done
   [ ${#missing[@]} -eq 0 ] && return
   if [ "$(id -u)" -ne 0 ]; then
-    command -v sudo >/dev/null || {
-      echo "These packages are missing, and there is no sudo to install them: ${missing[*]}" >&2
-      exit 4
-    }
-    sudo -v || exit 4
+    { command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }; } ||
+      give_up "These packages are missing, and there is no sudo to install them: ${missing[*]}"
   fi
   echo "Installing ${missing[*]}" >&2
   quietly "looking for packages" apt_get update

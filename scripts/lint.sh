@@ -2,7 +2,7 @@
 # Runs the linters on the whole tree: ./scripts/lint.sh [FILE…]
 # With C++ files as arguments, clang-tidy checks only the translation units that include them.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-need run gui test
+need run gui release test
 
 # list_files PATTERN…: tracked files, and new ones that are not ignored.
 list_files() {
@@ -25,5 +25,6 @@ shellcheck --shell=bash --external-sources "${shell_files[@]}"
 
 if [ $# -gt 0 ]; then cpp_files=("$@"); fi
 quietly "configuring" cmake -B build/lint -G Ninja -DCMAKE_CXX_COMPILER=clang++ \
-  -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_FUZZ=ON
+  -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_UNIT_SCALE=5 -DNINES_FUZZ=ON \
+  -DNINES_WERROR=ON
 scripts/lint_cpp.py build/lint "${cpp_files[@]}"

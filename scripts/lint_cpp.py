@@ -2,7 +2,7 @@
 """Runs clang-tidy on C++ files: lint_cpp.py BUILD_DIRECTORY FILE...
 
 It checks every translation unit of a unity build that includes one of the files, so shared headers
-are parsed once for up to 40 files. A file that no unit includes is checked by itself. A unit that
+are parsed once for many files. A file that no unit includes is checked by itself. A unit that
 passed is not checked again, in any clone, until its flags, the checks or a file it reads change.
 """
 import hashlib

@@ -10,11 +10,9 @@ set(CPACK_DEBIAN_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_DEBIAN_NINES_PACKAGE_NAME nines)
-# dpkg-shlibdeps does not see the libraries that nines loads on demand.
-execute_process(COMMAND dpkg-query --search ${NINES_GRAPHVIZ_LIBRARY} ${NINES_MPI_LIBRARY}
-  OUTPUT_VARIABLE packages OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-string(REGEX REPLACE ":[^\n]*" "" packages "${packages}")
-string(REPLACE "\n" ", " CPACK_DEBIAN_NINES_PACKAGE_DEPENDS "${packages}")
+# dpkg-shlibdeps does not see what nines looks for at run time.
+set(CPACK_DEBIAN_NINES_PACKAGE_DEPENDS graphviz)
+set(CPACK_DEBIAN_NINES_PACKAGE_RECOMMENDS "openmpi-bin | mpich")
 set(CPACK_DEBIAN_NINES_DESCRIPTION
   "nines estimates the availability, downtime and lost writes of an architecture,
 checks SLO, RTO and RPO targets, and finds single points of failure.")

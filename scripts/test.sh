@@ -7,7 +7,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
-  ubsan_engine ubsan_studies ubsan_gui threads fuzz)
+  ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -16,11 +16,10 @@ usage() {
 parts=("${@:2}")
 for part in "${parts[@]}"; do [[ " ${all_parts[*]} " == *" $part "* ]] || usage; done
 if [ $# -eq 1 ]; then parts=("${all_parts[@]}"); fi
-need run gui test
+need run gui release test
 export CTEST_OUTPUT_ON_FAILURE=1
 # Sanitizers end the program at the first finding, so that it cannot be overlooked.
 export ASAN_OPTIONS=detect_leaks=1 UBSAN_OPTIONS=print_stacktrace=1
-export TSAN_OPTIONS=suppressions=$PWD/tests/tsan.supp
 export LSAN_OPTIONS=suppressions=$PWD/tests/lsan.supp
 
 passed=0 failed=0 table=''
@@ -144,7 +143,12 @@ long_part() {
     real_servers)
       need servers
       build release nines --preset release
-      suite build/release -L servers ;;
+      suite build/release -L servers -E '^release$' ;;
+    release)
+      need servers
+      build release nines --preset release
+      scripts/release.sh portable
+      suite build/release -R '^release$' ;;
     ubsan_engine) with_ubsan sanitized_tests "$sanitized" ;;
     ubsan_studies)
       with_ubsan "study_tests cli_tests lesson_tests" 'studies|cli'

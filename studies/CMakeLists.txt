@@ -13,18 +13,14 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
 add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
+nines_compile_in_units(nines_rare_events 400)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
-target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE SQLite::SQLite3
+target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE external::sqlite
   nlohmann_json::nlohmann_json nines_quick)
-set_target_properties(nines_studies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+nines_compile_in_units(nines_studies 270)
 add_dependencies(nines_studies nines_version)
 target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp
-if(MPI_CXX_FOUND)
-  # The headers are not ours to keep free of warnings.
-  target_compile_definitions(nines_studies PRIVATE NINES_WITH_MPI OMPI_SKIP_MPICXX)
-  get_target_property(mpi_includes MPI::MPI_CXX INTERFACE_INCLUDE_DIRECTORIES)
-  target_include_directories(nines_studies SYSTEM PRIVATE ${mpi_includes})
-endif()
+target_compile_definitions(nines_studies PRIVATE $<$<BOOL:${NINES_MPI}>:NINES_WITH_MPI>)
 
 # For programs of others: one header, and nothing that it needs besides.
 add_library(nines_library SHARED nines.cpp)
@@ -34,17 +30,19 @@ set_target_properties(nines_library PROPERTIES OUTPUT_NAME nines EXPORT_NAME nin
 target_link_libraries(nines_library PRIVATE nines_studies nines_quick)
 target_include_directories(nines_library INTERFACE
   $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-install(TARGETS nines_library EXPORT nines COMPONENT nines)
-install(FILES nines.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT nines)
-set(config ${CMAKE_INSTALL_LIBDIR}/cmake/nines)
-install(EXPORT nines NAMESPACE nines:: FILE ninesTargets.cmake DESTINATION ${config}
-  COMPONENT nines)
-include(CMakePackageConfigHelpers)
-configure_package_config_file(ninesConfig.cmake.in ninesConfig.cmake
-  INSTALL_DESTINATION ${config})
-write_basic_package_version_file(ninesConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/ninesConfig.cmake
-  ${CMAKE_CURRENT_BINARY_DIR}/ninesConfigVersion.cmake DESTINATION ${config} COMPONENT nines)
+if(NOT NINES_PORTABLE)  # C++ objects cannot pass between two copies of the runtime
+  install(TARGETS nines_library EXPORT nines COMPONENT nines)
+  install(FILES nines.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT nines)
+  set(config ${CMAKE_INSTALL_LIBDIR}/cmake/nines)
+  install(EXPORT nines NAMESPACE nines:: FILE ninesTargets.cmake DESTINATION ${config}
+    COMPONENT nines)
+  include(CMakePackageConfigHelpers)
+  configure_package_config_file(ninesConfig.cmake.in ninesConfig.cmake
+    INSTALL_DESTINATION ${config})
+  write_basic_package_version_file(ninesConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/ninesConfig.cmake
+    ${CMAKE_CURRENT_BINARY_DIR}/ninesConfigVersion.cmake DESTINATION ${config} COMPONENT nines)
+endif()
 
 # `import nines`, for the Python that is installed with pybind11.
 if(pybind11_FOUND)
@@ -62,6 +60,7 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
 add_library(nines_lesson STATIC ${sources})
 target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_cold)
+nines_compile_in_units(nines_lesson 300)
 
 # Text, JSON, CSV, HTML and SVG, for the command line and the GUI.
 file(READ report/format/korean.po korean)
@@ -74,12 +73,14 @@ set_source_files_properties(report/format/korean.cpp PROPERTIES SKIP_UNITY_BUILD
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS report/*.cpp)
 add_library(nines_report STATIC ${sources})
 target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_cold)
-set_target_properties(nines_report PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+nines_compile_in_units(nines_report 300)
 
 file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold)
+target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold
+  rt)  # has the timers before glibc 2.34
+nines_compile_in_units(nines_cli 200)
 
 add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli)

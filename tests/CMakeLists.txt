@@ -1,6 +1,8 @@
 # Tests mirror the layers. Each suite has a label: `ctest -L models`. scripts/test.sh says which run
 # optimised and which with sanitizers.
 include(GoogleTest)
+# The compiler collects its garbage less often: 5 % less time for 250 MB more.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
 
 # The one file that knows where the build lies, so that the compiler cache serves other clones.
 add_library(nines_test_paths STATIC support/paths.cpp)
@@ -117,9 +119,15 @@ if(NINES_BENCHMARKS)
   target_link_libraries(nines_bench PRIVATE nines_studies nines_test_paths benchmark::benchmark)
   add_executable(nines_study_bench bench/study_bench.cpp)
   target_link_libraries(nines_study_bench PRIVATE nines_studies nines_test_paths)
+  execute_process(COMMAND /usr/bin/python3 -c "import simpy" RESULT_VARIABLE no_simpy ERROR_QUIET)
+  if(no_simpy)  # Debian 13 has only SimPy 2
+    message(STATUS "SimPy 3 is not installed: the tests leave out the benchmarks beside it")
+  else()
+    set(beside_simpy "beside/.*simpy|")
+  endif()
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
-    "--benchmark_filter=small_1_year|beside/.*simpy|pair_loop|kind/quorum|/12$|/30$")
+    "--benchmark_filter=small_1_year|${beside_simpy}pair_loop|kind/quorum|/12$|/30$")
   set_tests_properties(bench_runs PROPERTIES LABELS bench)
 endif()
 
@@ -127,17 +135,8 @@ endif()
 nines_test(solver_tests LABEL solver TESTS engine/solve LIBRARIES nines_solver)
 nines_test(blocks_tests LABEL engine TESTS engine/run/blocks LIBRARIES nines_engine)
 nines_test(engine_tests LABEL engine TESTS engine LIBRARIES nines_solver nines_reference)
-# The first block of C++ of a page of the manual, as a file of that name.
-function(code_of_page page file)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/${page})
-  file(READ ${PROJECT_SOURCE_DIR}/docs/${page} text)
-  string(REGEX MATCH "```cpp\n(//[^`]*)```" block "${text}")
-  file(CONFIGURE OUTPUT ${file} CONTENT "${CMAKE_MATCH_1}" @ONLY)
-endfunction()
-code_of_page(internals/add-a-measure.md all_up.cpp)
-code_of_page(internals/add-a-mechanism.md all_of.cpp)
 nines_test(models_tests LABEL models TESTS models manual
-  SOURCES ${CMAKE_CURRENT_BINARY_DIR}/all_up.cpp ${CMAKE_CURRENT_BINARY_DIR}/all_of.cpp
+  SOURCES manual/all_up.cpp manual/all_of.cpp
   LIBRARIES nines_studies nines_reference)
 # A false alarm of g++ 12 inside fmt's buffers (GCC bug 105329).
 foreach(name models_tests agreement_tests)
@@ -162,9 +161,9 @@ nines_test(purchase_tests LABEL reference TESTS studies/purchase studies/plan/pl
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/study/end_to_end
   studies/study/store_identity
-  LIBRARIES nines_studies SQLite::SQLite3)
+  LIBRARIES nines_studies external::sqlite)
 nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
-  SOURCES support/apply_hint.cpp LIBRARIES nines_studies SQLite::SQLite3)
+  SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
 foreach(suite Plan Optimum Review)
   script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search TIMEOUT 1200 COST 50)
@@ -199,7 +198,12 @@ set_tests_properties(history PROPERTIES LABELS experiments TIMEOUT 900)
 # What the scripts do on a machine that installs updates.
 script_test(packages install/packages_test.sh
   ${PROJECT_SOURCE_DIR})
-set_tests_properties(packages PROPERTIES LABELS install TIMEOUT 60)
+script_test(run_script install/run_script_test.sh ${PROJECT_SOURCE_DIR})
+script_test(manual_pages manual/pages_test.py)
+set_tests_properties(packages run_script manual_pages PROPERTIES LABELS install TIMEOUT 60)
+# The files that scripts/release.sh has built.
+script_test(release install/release_test.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
+set_tests_properties(release PROPERTIES LABELS servers TIMEOUT 1200)
 # What is installed, without its source.
 script_test(install install/install_test.sh
   ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})

@@ -66,7 +66,7 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
         if (included.starts_with("yaml-cpp")) {
           EXPECT_EQ(relative, "topologies/language/reader.cpp") << "includes " << included;
         }
-        EXPECT_FALSE(included == "mpi.h" && relative != "studies/study/runner_mpi.cpp") << relative;
+        EXPECT_NE(included, "mpi.h") << relative << ": use mpi_api.hpp";
         if (included.starts_with("CLI/")) {
           EXPECT_TRUE(relative.starts_with("studies/cli/")) << relative << " includes " << included;
         }

@@ -7,15 +7,20 @@ configure_file(nines_parts.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_parts.hp
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text|editing/changes)/")
 add_library(nines_topologies STATIC ${sources})
-target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp ${CMAKE_DL_LIBS}
-  nines_quick)
-set_target_properties(nines_topologies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-target_include_directories(nines_topologies SYSTEM PRIVATE ${gvc_INCLUDE_DIRS})
+target_link_libraries(nines_topologies PUBLIC nines_models nines_solver
+  PRIVATE external::yaml Iconv::Iconv ${CMAKE_DL_LIBS} nines_quick)
+nines_compile_in_units(nines_topologies 300)
 # The one file that knows where the source and the installed data lie, so that the compiler cache
 # serves other clones.
+set(source_folder ${PROJECT_SOURCE_DIR})
+set(data_folder ${CMAKE_INSTALL_FULL_DATAROOTDIR}/nines)
+if(NINES_PORTABLE)  # the folders of the build mean nothing on other machines
+  set(source_folder /usr/local/share/nines)
+  set(data_folder /usr/local/share/nines)
+endif()
 set_source_files_properties(document/library.cpp PROPERTIES COMPILE_DEFINITIONS
-  "NINES_SOURCE_DIRECTORY=\"${PROJECT_SOURCE_DIR}\";NINES_DATA_FOLDER=\"${NINES_DATA_FOLDER}\";\
-NINES_DATA_DIRECTORY=\"${CMAKE_INSTALL_FULL_DATAROOTDIR}/nines\"")
+  "NINES_SOURCE_DIRECTORY=\"${source_folder}\";NINES_DATA_FOLDER=\"${NINES_DATA_FOLDER}\";\
+NINES_DATA_DIRECTORY=\"${data_folder}\"")
 
 # Topologies from the configuration files of other products.
 # The table of data stores takes its defaults from examples, which are therefore compiled in.
@@ -34,17 +39,19 @@ configure_file(importing/common/nines_store_examples.hpp.in
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS importing/*.cpp)
 add_library(nines_import STATIC ${sources})
 target_link_libraries(nines_import PUBLIC nines_topologies PRIVATE nines_cold)
-set_target_properties(nines_import PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+nines_compile_in_units(nines_import 300)
 
 # Where a drawing has its parts: for the front end and for reports.
 file(GLOB sources CONFIGURE_DEPENDS layout/*.cpp)
 add_library(nines_layout STATIC ${sources})
 target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_quick)
+nines_compile_in_units(nines_layout 300)
 
 # Edits of a topology's text.
 file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp editing/changes/*.cpp)
 add_library(nines_editing STATIC ${sources})
 target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
+nines_compile_in_units(nines_editing 300)
 
 install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)
 install(FILES topology.schema.json DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Takes the pictures under docs/pictures/gui from the real program: English light, Korean dark.
+# Takes the pictures of the manual from the real programs. The GUI: English light, Korean dark.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-cmake --build build/release --target nines_screenshots
+cmake --build build/release --target nines nines_screenshots
 all=$(mktemp -d)
 trap 'rm -r "$all"' EXIT
 build/release/tests/nines_screenshots "$all" en-light-1366-100 ko-dark-1366-100
@@ -10,3 +10,8 @@ for screen in start design replication results shares comparison plan studies re
   cp "$all/$screen-en-light-1366-100.png" "docs/pictures/gui/$screen-en.png"
   cp "$all/$screen-ko-dark-1366-100.png" "docs/pictures/gui/$screen-ko.png"
 done
+build/release/studies/nines spof two-racks-shared-power --svg docs/pictures/spof.svg
+build/release/studies/nines plan cheapest-web-shop --report "$all/purchase.html"
+browser=(chromium --headless --hide-scrollbars --disable-background-networking --user-data-dir="$all/browser")
+if [ "$(id -u)" -eq 0 ]; then browser+=(--no-sandbox); fi
+"${browser[@]}" --window-size=900,802 --screenshot=docs/pictures/purchase.png "$all/purchase.html"

@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include <dlfcn.h>
 
@@ -22,15 +23,22 @@ class SharedLibrary {
     }
   };
 
-  /// Looks for the base name of `file` where the dynamic linker would, and then at `file` itself.
-  /// Throws std::runtime_error with `product`, the cause and `remedy` if neither can be loaded.
-  SharedLibrary(const std::string& file, std::string product, std::string remedy)
+  /// Loads the first of `files` that it can. Looks for each base name where the dynamic linker
+  /// would, and then at the file itself. Throws std::runtime_error with `product`, the first cause
+  /// and `remedy` if none can be loaded.
+  SharedLibrary(const std::vector<std::string>& files, std::string product, std::string remedy)
       : product_(std::move(product)), remedy_(std::move(remedy)) {
     constexpr int kFlags = RTLD_LAZY | RTLD_GLOBAL;  // plug-ins use the library's symbols
-    if (dlopen(file.substr(file.rfind('/') + 1).c_str(), kFlags) != nullptr) return;
-    const std::string cause = dlerror();
-    if (dlopen(file.c_str(), kFlags) == nullptr) throw_load_error(cause);
+    std::string cause;
+    for (const std::string& file : files) {
+      if (dlopen(file.substr(file.rfind('/') + 1).c_str(), kFlags) != nullptr) return;
+      if (cause.empty()) cause = dlerror();
+      if (dlopen(file.c_str(), kFlags) != nullptr) return;
+    }
+    throw_load_error(cause);
   }
+
+  static bool has_symbol(const char* name) { return dlsym(RTLD_DEFAULT, name) != nullptr; }
 
   /// Returns a symbol of the library or of its dependencies, or throws as the constructor does. As
   /// with linking, LD_PRELOAD can replace the symbol, which MPI profilers rely on.

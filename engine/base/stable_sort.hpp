@@ -1,6 +1,7 @@
 // A stable sort that is compiled once. Each use of std::stable_sort would add 6 kB of code.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <iterator>
@@ -31,6 +32,13 @@ void sort_stably(List&& list, Less less = {}, Projection projection = {}) {
     if (other != i) std::swap(list[i], list[other]);
     ++i;
   }
+}
+
+/// Does what std::stable_partition does: returns an iterator to the first item that is not leading.
+template <class List, class Predicate>
+auto partition_stably(List& list, Predicate is_leading) {
+  sort_stably(list, std::greater<bool>(), is_leading);
+  return std::partition_point(list.begin(), list.end(), is_leading);
 }
 
 }  // namespace nines

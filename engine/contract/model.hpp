@@ -1,5 +1,6 @@
 // The contract between the engine, which knows nothing of high availability, and the models. Start
-// here; builder.hpp builds a Model, state.hpp holds a run, docs/internals/contract.md has more.
+// here; builder.hpp builds a Model, and state.hpp holds a run. docs/internals/contract.md has the
+// rules for writing a reaction.
 //
 // A Model is a fixed set of components, whose failure modes fail and get repaired, plus:
 //  - Signal: a boolean, such as "db-1 is up". Components, failure modes, state variables, gates and
@@ -15,6 +16,13 @@
 //
 // The simulator and the exact (Markov) solver run the same reactions: the simulator draws random
 // times where the solver records transition rates.
+//
+// Gates and signal functions read only signals created before them, so there are no cycles, and no
+// reaction has to keep them up to date.
+//
+// Simultaneous events fire in the order of their sources. After each, reactions run first in, first
+// out, until nothing changes. All signals settle before a reaction wakes, so a signal that flips
+// and flips back wakes none. Observers see only the state after all simultaneous events.
 #pragma once
 
 #include <cstdint>
@@ -192,7 +200,11 @@ class ReactionContext : public StateView {
   /// and the event is not cached, so use it only for rare decisions.
   virtual double level_of(FluidId) = 0;
 
-  // Periodic events that are computed instead of simulated. The exact solver needs every event.
+  // Periodic events that change no discrete state are computed instead of simulated. A backup only
+  // empties a fluid. Periodic replication stops its timers after one undisturbed cycle; at the next
+  // event it sets the fluids, and restarts the timers with `skip_ahead`. The exact solver, the
+  // reference simulator and a trace refuse both, and the reaction then uses ordinary timers. Such
+  // an event must therefore draw nothing, or a trace would show another run than the one counted.
   /// Empties a linear fluid at every multiple of `period_s` from now on, after the events of that
   /// instant, without an event of its own; 0 stops that. Returns false if the caller must use a
   /// timer instead. No timer may wait for a level of the fluid.
@@ -276,6 +288,7 @@ struct Component {
   DistributionId restart_time = kNone<DistributionId>;  ///< boot time after a repair; kNone: none
   EventSourceId restart_source = kNone<EventSourceId>;
   /// True if a reaction may fail the component, reset its age or change its aging speed.
+  /// Such a component cannot start in the steady state.
   bool allows_reaction_control = false;
 };
 

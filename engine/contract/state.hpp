@@ -1,4 +1,7 @@
 // State: the complete state of a run, as a value. A copy has the same future as the original.
+// A state of the Markov chain keeps only the discrete part, the pending timers (distribution, speed
+// and phase) and the flow of fluids. The event queue, batches of draws and the inputs of signal
+// functions are derived from the state, and recomputed when a simulator loads it.
 #pragma once
 
 #include <cstdint>

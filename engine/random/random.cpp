@@ -1,23 +1,28 @@
 #include "engine/random/random.hpp"
-#include "engine/base/hash.hpp"
-
-#include <Random123/philox.h>
 
 #include "engine/random/simd_philox.hpp"
 
 namespace nines {
+namespace {
+
+/// A vector of one lane, for `philox_rounds`.
+struct ScalarLane {
+  std::uint64_t v;
+
+  static ScalarLane broadcast(std::uint32_t x) { return {x}; }
+  std::uint64_t low32() const { return v & 0xFFFFFFFFU; }
+  ScalarLane multiply_low32(ScalarLane b) const { return {low32() * b.low32()}; }
+  ScalarLane high32() const { return {v >> 32}; }
+  ScalarLane operator^(ScalarLane b) const { return {v ^ b.v}; }
+};
+
+}  // namespace
 
 UniformPair draw_uniforms(std::uint64_t seed, PhiloxDrawCounter address) {
-  const r123::Philox4x32::ctr_type counter = {{address.draw_index, address.run_index,
-                                               static_cast<std::uint32_t>(address.stream),
-                                               static_cast<std::uint32_t>(address.stream >> 32)}};
-  const r123::Philox4x32::key_type key = {
-      {static_cast<std::uint32_t>(seed), static_cast<std::uint32_t>(seed >> 32)}};
-  const auto words = r123::Philox4x32()(counter, key);
-  const auto join = [](std::uint32_t low, std::uint32_t high) {
-    return std::uint64_t{low} | std::uint64_t{high} << 32;
-  };
-  return {to_uniform(join(words[0], words[1])), to_uniform(join(words[2], words[3]))};
+  const auto block = philox_rounds<ScalarLane>(
+      {{address.draw_index}, {address.run_index}, {address.stream}, {address.stream >> 32}}, seed);
+  return {to_uniform(block.word0.low32() | block.word1.v << 32),
+          to_uniform(block.word2.low32() | block.word3.v << 32)};
 }
 
 }  // namespace nines

@@ -22,7 +22,7 @@ struct UniformPair {
   double second;
 };
 
-/// Computes one block of Philox4x32-10 with Random123 (Salmon et al., SC'11).
+/// Computes one block of Philox4x32-10 (Salmon et al., SC'11).
 UniformPair draw_uniforms(std::uint64_t seed, PhiloxDrawCounter address);
 
 /// Returns the random stream that replaces `stream` in a forked run. Branch 0 is the original run.

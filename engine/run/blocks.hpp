@@ -10,6 +10,7 @@
 namespace nines {
 
 /// Block b holds runs 64 b to 64 b + 63. Work is scheduled, stored and distributed by block.
+/// A block's result depends only on its design and number, not on threads or interruptions.
 inline constexpr std::uint32_t kRunsPerBlock = 64;
 
 /// The results of one block. The caller of `run_blocks` downcasts it to the worker's own type.

@@ -1,5 +1,12 @@
 // Gives each random draw of a run its `PhiloxDrawCounter`, and advances event clocks. `Simulator`
 // and the tests' reference simulator share this code, so that they produce the same events.
+//
+//  - Lifetime i of a mode, and the repair after it, use index i of the mode's stream.
+//  - A timer mixes its stream with the causal path (the chain of events) that started it, and with
+//    the number of its earlier starts in that event.
+//  - A choice mixes the reaction's stream with the causal path and the number of the choice.
+//
+// So one component never shifts the draws of another, and designs get common random numbers.
 #pragma once
 
 #include <cstdint>
@@ -44,6 +51,8 @@ double uniform_for_choice(std::uint64_t seed, const State& state, std::uint64_t 
 
 /// A failure mode's state at time 0: working, at its initial age. In a steady-state start, a mode
 /// that is independent of the rest of the model is drawn from its stationary distribution.
+/// It is then up with probability MTTF / (MTTF + MTTR), at an age from the equilibrium
+/// distribution.
 struct InitialModeState {
   bool has_failed = false;
   double age_s = 0.0;

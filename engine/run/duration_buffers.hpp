@@ -1,4 +1,6 @@
 // DurationBuffers: the lifetimes and repair times of one run, drawn ahead in SIMD batches.
+// The first lifetimes of all modes are drawn together: in a large model a mode fails less than once
+// per run, so a batch for each component would waste most draws.
 #pragma once
 
 #include <cstddef>

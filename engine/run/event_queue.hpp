@@ -56,6 +56,7 @@ class EventQueue {
   }
   /// Like `schedule`, but a later time is only noted until the old one comes up. A clock that is
   /// paused and resumed thus costs nothing. Call `settle` before reading the earliest event.
+  /// This is common: a failure pauses the other modes of its component until the repair.
   void schedule_lazily(EventSourceId id, double time_s) {
     if (bits_of(time_s) <= times_[leaf_count_ + index(id)]) return schedule(id, time_s);
     postponed_times_[index(id)] = time_s;

@@ -1,5 +1,7 @@
 // Simulator: executes one run of a model, event by event. It is optimised for speed;
 // tests/engine/run/reference_simulator.hpp is the simple version that it must agree with.
+// Nearly all events are failures and repairs, so it handles those from tables, without a virtual
+// call. It replays the reactions of a recurring state from a `TransitionCache`.
 //
 // Between instants, the following holds; simulator_invariants.cpp checks it.
 //  - No wake, flip or stale function is queued.

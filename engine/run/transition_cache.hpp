@@ -1,5 +1,8 @@
 // TransitionCache: remembers what an event did in a discrete state, so that its reactions need not
 // run again, and its signals need not be propagated again.
+// States are hashed, because comparing them would cost more than the reactions do. During a replay,
+// signals and variables are out of date, so `Observer::on_reward` and a `DrawHook` must not read
+// them. A model with guarded gates (32 or more guests on a host) never uses the cache.
 //
 // Always:
 //  - Replaying an entry leaves the state that running the reactions would; the Simulator's

@@ -1,5 +1,6 @@
 // State space exploration: turns a model into a CTMC by running the simulator's own event handlers.
 // Where the simulator draws a random number, the explorer records a rate or follows every outcome.
+// It fires each pending timer in turn; a timer of zero length fires within the same transition.
 //
 // This folder is the numerical solver; start here. chain.hpp defines the CTMC, steady_state.hpp and
 // transient.hpp solve it, and combine.hpp combines independent modules. studies/exact drives them.
@@ -50,6 +51,7 @@ class TooManyStates : public std::runtime_error {
 ///
 /// The partition starts from the inputs that reactions declare they watch. The explorer merges
 /// modules further when a reaction accesses an element outside its own module.
+/// Policies do not declare independence, because a wrong declaration would give wrong results.
 class ModulePartition {
  public:
   explicit ModulePartition(const Model& model);

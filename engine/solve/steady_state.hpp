@@ -46,6 +46,7 @@ double probability_flux(const MarkovChain& chain, const Vector& probability,
 
 /// Returns the expected time to reach a state flagged in `targets`: 0 if any initial state is
 /// flagged, infinity if the chain may never reach one.
+/// Solves for the steady state of a modified chain that restarts whenever it reaches a target.
 double mean_first_passage_s(const MarkovChain& chain, const std::vector<std::uint8_t>& targets,
                             const SteadyStateOptions& options = {});
 

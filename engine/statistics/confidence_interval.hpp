@@ -55,6 +55,7 @@ Estimate estimate_proportion(double successes, double trials, double confidence)
 /// run as one weight and the variance between runs. The allowance for `max_value` is scaled by the
 /// share of zero runs, so without any the result is a t interval corrected for skewness. Returns
 /// {0, 0, infinity} if `sum` is 0; see `zero_event_upper_bound`.
+/// For rare events of equal size, the interval approaches Garwood's exact Poisson interval.
 Estimate estimate_mean(double sum, double sum_of_squares, double max_value,
                        std::uint64_t nonzero_runs, std::uint64_t runs, double confidence);
 

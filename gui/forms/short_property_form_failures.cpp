@@ -5,6 +5,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include "gui/document/problem_text.hpp"
 #include "gui/forms/short_property_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <tuple>
 
+#include "engine/base/stable_sort.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/purchase/design_notes.hpp"
@@ -60,7 +61,7 @@ QStringList describe_sensitivity_step(const PurchaseReportFormatter& formatter, 
 std::vector<std::size_t> rank_designs(const PurchaseAnalysis& purchase) {
   std::vector<std::size_t> ranking(purchase.designs.size());
   std::iota(ranking.begin(), ranking.end(), std::size_t{0});
-  std::ranges::stable_sort(ranking, {}, [&](std::size_t i) {
+  sort_stably(ranking, {}, [&](std::size_t i) {
     const CandidateDesign& design = purchase.designs[i];
     return std::tuple(i != purchase.chosen_or_closest_design_index, !design.has_estimates(),
                       design.compliance == ObjectiveCompliance::misses,

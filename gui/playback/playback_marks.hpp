@@ -1,4 +1,6 @@
 // Shows a played-back run's state on the diagram: statuses, roles, lag, traffic and failovers.
+// A group shows its recovery step and the time left, a stream the writes that its replica is
+// missing, and a former primary the writes that it lost.
 #pragma once
 
 #include "gui/diagram/diagram.hpp"

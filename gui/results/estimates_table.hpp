@@ -1,4 +1,5 @@
 // The table of all estimates of a result, with readable labels and units.
+// The tooltip of a measure is its JSON key.
 #pragma once
 
 #include <QTableWidget>

@@ -331,6 +331,7 @@ struct CompiledGroup {
   std::optional<ReplicationMeasures> replication_measures;
   std::vector<CompiledBackup> backups;
   /// Tracks the writes in flight when a primary or leader fails: their outcome is in doubt.
+  /// None are counted during overload, behind a queue, or for commits that wait for a replica.
   struct InFlightWrites {
     MeasureId leader_failures{};
     std::vector<WriteSource> writes = {};  ///< writes that pass through the leader

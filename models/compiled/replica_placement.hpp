@@ -16,6 +16,8 @@ struct ReplicaPlacement {
   /// Keys are spread evenly over all valid replica sets: those in distinct racks or, with fewer
   /// racks than replicas, those that cover all racks (Cassandra's NetworkTopologyStrategy). The
   /// result is 1 only if every valid set has a quorum.
+  /// This approximates virtual nodes: with 16 tokens and three replicas, nearly all pairs of up to
+  /// about thirty members share keys.
   double served_key_share(const std::vector<int>& available_by_rack) const;
   bool operator==(const ReplicaPlacement&) const = default;
 };

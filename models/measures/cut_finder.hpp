@@ -82,6 +82,7 @@ class CutFinder {
   /// Returns minimal cut sets within `down`, which share the downtime equally, or else the delay
   /// that keeps the service down. If the first cut set is smaller than `down`, the minimisation is
   /// repeated from other starting components, so the result may contain duplicates.
+  /// The minimisation assumes each component healthy in turn, and drops it if the outage remains.
   std::vector<CutSet> minimal_cuts(std::size_t service, const CutSet& down, const StateView& state);
   /// Returns the `minimal_cuts` of all `down_components`, from a cache if the state has occurred
   /// before. The result is valid until the next call.

@@ -98,14 +98,15 @@ int total_votes(const GroupSpec& group, std::size_t members) {
 }
 
 std::vector<Parameter> shard_keys() {
-  return {count("shards", 4096, "", "",
-                "Number of equal shards that the keys are divided into. Each shard acts as a "
-                "separate group, whose size is set by `replicas`. Each request goes to the shard "
-                "that holds its key. Default: the group is not sharded."),
-          count("replicas", 1e6, "", "",
-                "Number of members that store each shard (replication factor). Each shard is "
-                "stored on consecutive entries of `members`; after the last entry comes the first "
-                "again. Default: all members.")};
+  return {
+      count("shards", 4096, "", "",
+            "Number of equal shards that the keys are divided into. Each shard acts as a "
+            "separate group, whose size is set by `replicas`. Each request goes to the shard "
+            "that holds its key. Default: the group is not sharded."),
+      count("replicas", 1e6, "", "",
+            "Number of members that store each shard (replication factor). Each shard is "
+            "stored on consecutive entries of `members`; after the last entry comes the first "
+            "again. In a leaderless group, `placement` decides instead. Default: all members.")};
 }
 
 std::vector<Parameter> disk_lag_keys() {

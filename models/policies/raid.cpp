@@ -174,6 +174,7 @@ class RaidArray final : public Reaction {
 
   /// Starts rebuilds of replaced disks. A rebuild pauses while too few disks of its set are
   /// readable.
+  /// `one_at_a_time` applies to the whole array.
   void update_rebuilds(ReactionContext& context) const {
     bool any_rebuilding = false;
     for (const Disk& disk : config_.disks)

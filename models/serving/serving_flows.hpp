@@ -137,6 +137,7 @@ struct FlowPass : ReachabilityPass {
 
   /// Sets each member's share. Members in rotation get a share even if they have failed. If
   /// rotation is not tracked or roles are ignored, only serving members get one.
+  /// `skew` goes to the first listed member in rotation.
   void set_member_traffic_shares(const Group& group, std::size_t first_leaf,
                                  MemberTrafficShares shares) {
     bool has_regular = false;  // a member that is not a backup is in rotation

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
-#include <regex>
+
+#include <fmt/ranges.h>
 
 #include "engine/base/text.hpp"
 #include "studies/cli/history.hpp"
@@ -13,6 +14,7 @@
 #include "studies/report/charts/survival_plot.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines::cli {
 namespace {
@@ -179,7 +181,7 @@ class FitCollector {
 
 /// True if the text begins with times of day or recent Unix times, as logs of monitoring do.
 bool may_be_event_log(const std::string& text) {
-  static const std::regex kTimestamp(R"(\d\d:\d\d:\d\d|\b[12]\d{9})");
+  static const std::regex kTimestamp = make_regex(R"(\d\d:\d\d:\d\d|\b[12]\d{9})");
   return std::regex_search(text.substr(0, 1000), kTimestamp);
 }
 

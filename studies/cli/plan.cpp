@@ -22,6 +22,7 @@
 #include "studies/study/runner.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/text/alternatives.hpp"
+#include "topologies/language/reader.hpp"
 
 namespace nines::cli {
 namespace {

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/replication/backups.hpp"
 #include "studies/estimate/measures.hpp"
 
@@ -49,7 +50,7 @@ std::optional<LossProfile> loss_profile(const Estimates& estimates,
     if (estimates.groups[g].losses) append(classes, loss_classes(*estimates.groups[g].losses));
   }
   if (classes.empty()) return std::nullopt;
-  std::ranges::stable_sort(classes, {}, &LossClass::writes);
+  sort_stably(classes, {}, &LossClass::writes);
   double total_per_year = 0.0;
   for (const LossClass& losses : classes) total_per_year += losses.per_year;
   LossProfile profile;

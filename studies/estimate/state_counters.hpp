@@ -1,6 +1,7 @@
 // Describes the discrete state of a run up to an exchange of equal members, as counters such as
 // "active members among db-1 and db-2" or "members of web on host-3". Every state variable is
 // counted, so no mechanism needs to be listed here.
+// Members are equal if their settings and their place in the topology are equal.
 #pragma once
 
 #include <cstdint>

@@ -14,6 +14,8 @@ const MapSchema& lesson_schema();
 /// Returns the YAML key that selects `action` in a step.
 const char* action_yaml_key(StepAction action);
 /// Returns the names that a step can list under `show`.
+/// `causes` and `failure_modes` split the downtime by cause and by trigger, and `incident_phases`
+/// (which needs a crew) into detection, waiting and repair. The other two are histograms.
 const std::vector<std::string>& result_block_names();
 
 /// A result of a step, which an explanation can insert as {name}.

@@ -40,7 +40,7 @@ void add_input_assumptions(const Topology& topology, std::vector<InputAssumption
   for (const NumericModelInput& input : topology.resolved_document->inputs_in_use())
     used_offsets.insert(input.span.begin);
   for (NumericModelInput input : topology.resolved_document->inputs) {
-    if (scope == InputScope::series) input.key_path = path_of_series(input.key_path);
+    if (scope == InputScope::series) input.key_path = path_of_series(input.key_path, topology);
     if (!used_offsets.contains(input.span.begin) || input.text_as_written == "none") continue;
     if (input.key_path == "costs.lifetime") continue;
     const auto [it, is_new] =

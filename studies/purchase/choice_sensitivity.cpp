@@ -1,7 +1,6 @@
 // Sensitivity analysis of a plan's choice: repeats the plan with one input perturbed at a time.
 #include <algorithm>
 #include <cmath>
-#include <regex>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -13,6 +12,7 @@
 #include "studies/study/runner.hpp"
 #include "studies/study/sensitivity.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -27,7 +27,7 @@ constexpr int kThresholdBisections = 4;
 
 /// Rounds each decimal number of `text`: "1.0101010101 %" becomes "1.01 %".
 std::string round_numbers(std::string text, int digits) {
-  static const std::regex kDecimal("[0-9]+\\.[0-9]+");
+  static const std::regex kDecimal = make_regex("[0-9]+\\.[0-9]+");
   std::string out;
   for (std::smatch match; std::regex_search(text, match, kDecimal); text = match.suffix()) {
     const double value = parse_number(match.str()).value.value_or(0.0);
@@ -71,7 +71,7 @@ void add_influences(const LoadResult& design, const PurchaseAnalysisOptions& opt
     const std::string& path = effect.input.key_path;
     const auto assumption = std::ranges::find(
         purchase.assumptions,
-        path_with_range_wildcard(purchase.search ? path_of_series(path) : path),
+        path_with_range_wildcard(purchase.search ? path_of_series(path, *design.topology) : path),
         [](const InputAssumption& a) { return path_with_range_wildcard(a.input.key_path); });
     if (assumption != purchase.assumptions.end() && effect.low_and_high_downtime_ratios[0])
       assumption->influence = std::max(assumption->influence.value_or(0.0), effect.magnitude());

@@ -5,6 +5,7 @@
 namespace nines {
 namespace {
 
+/// With fewer, the report gives only the mean length of all outages.
 constexpr double kMinLongOutagesSeen = 10.0;
 constexpr double kMinShareOfEstimatedDowntime = 0.7;
 

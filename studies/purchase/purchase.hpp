@@ -248,6 +248,7 @@ void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisO
 void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                            const PurchaseAnalysisOptions& options);
 /// Repeats the design selection with one input perturbed at a time: loads first, then by influence.
+/// For the first three inputs that change the choice, also finds the value at which it changes.
 void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                 const PurchaseAnalysisOptions& options);
 

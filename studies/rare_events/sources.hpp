@@ -1,6 +1,9 @@
 // Lists the sources of randomness of a compiled system: everything that can start or prolong
 // downtime, failed requests or data loss. They are the failure modes, and the draws that each
 // mechanism declares in `Reaction::declare_randomness`.
+//
+// While a spare is on order, further failures are forced, so that the stock runs out. A reserve,
+// such as a battery, gets short `ride_through` times, and another outage during its `recharge`.
 #pragma once
 
 #include <cstdint>

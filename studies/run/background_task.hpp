@@ -1,4 +1,6 @@
 // BackgroundTask: serial work that does not depend on a campaign's runs, and so can overlap them.
+// The planning of rare-event sampling and the single-failure analysis run this way, so up to two
+// more threads than requested are busy for that time.
 #pragma once
 
 #include <atomic>

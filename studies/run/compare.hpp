@@ -118,6 +118,8 @@ std::vector<std::string> services_missing_from_alternative(const Topology& basel
 /// Returns the difference in each compared measure between two designs, paired over the blocks that
 /// both have. Confidence intervals are widened for downtime and losses that the runs missed, and
 /// for sampling warnings.
+/// With rare-event sampling, a difference is that of the paired plain runs plus the difference in
+/// what they missed, unless the branches are more precise.
 std::vector<DesignDifference> compute_measure_differences(const DesignResultView& baseline,
                                                           const DesignResultView& alternative,
                                                           double confidence);

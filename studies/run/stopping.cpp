@@ -21,7 +21,9 @@ constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precisio
 // With a lower effective sample size, one more run may outweigh all others.
 constexpr double kMinEffectiveRuns = 100.0;
 constexpr double kFinePrecision = 0.05;  // relative half-width
-// Limits on estimated CPU time. docs/methods/rare-event-sampling.md explains them.
+// Limits on estimated CPU time. Plain runs come first. Rare-event sampling then aims for
+// `kFinePrecision` in downtime within the budget for that, and for `kDefaultPrecision` within
+// `kRareEventCpuBudget_s`.
 constexpr double kInitialPlainCpuBudget_s = 1.2;
 constexpr double kLargeModelCpuBudget_s = 0.8;
 constexpr double kMinRareEventCpu_s = 0.08;

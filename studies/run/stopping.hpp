@@ -19,6 +19,7 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
 double runs_for_default_precision(const System& system, const Campaign& campaign,
                                   const RunsSummary& summary, const Topology* topology);
 /// Returns how many more plain runs bring the summary's downtime to 5 %; 0 if too many.
+/// This lets the runs of a model that is too large for forcing grow up to fivefold.
 std::uint64_t affordable_runs_for_fine_precision(const System& system, const Campaign& campaign,
                                                  const RunsSummary& summary);
 /// True if the measure with this key counts lost writes or loss events.
@@ -30,6 +31,7 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
 bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary);
 
 /// A large model (predicted_impacts.hpp) may stop within its first block.
+/// Its runs are doubled, up to a whole block, until `is_summary_precise`.
 inline constexpr std::uint64_t kMinRunsOfLargeModel = 4;
 /// Returns a power of two up to `kRunsPerBlock`. It depends on the cost of `first_runs` and not on
 /// their variance, because stopping at a variance that is low by chance would narrow the interval.

@@ -1,7 +1,18 @@
 // Searches the changes of a topology for the cheapest design that meets its objectives.
 //
 // Start here. The search is a heuristic, and only nominates finalists: `PlanScheduler` chooses
-// among them. docs/methods/design-search.md describes the method.
+// among them, as does the sensitivity analysis.
+//  - Starts: today's design; all tiers spread evenly over each set of domains, with today's sizes
+//    and with the smallest that survive the loss of a domain; and the smallest fix of each single
+//    point of failure.
+//  - Descent: from the three best starts, the best change of one tier at a time.
+//  - Exchanges: all changes of nearly the best designs, until `kSearchPatience_s` brings no gain.
+//  - Finalists: today's design, up to six that may be the cheapest, and up to two on each side of
+//    the trade-off between spending and downtime.
+//
+// If the best design has a single point of failure, a second search with half the budget forbids
+// them. A design gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for as long
+// as it may be the best.
 #pragma once
 
 #include <atomic>

@@ -6,14 +6,8 @@
 #include <thread>
 
 #include "engine/base/bytes.hpp"
+#include "studies/study/mpi_api.hpp"
 #include "studies/study/runner.hpp"
-
-#ifdef NINES_WITH_MPI
-#include <mpi.h>
-
-#include "engine/base/shared_library.hpp"
-#include "nines_libraries.hpp"
-#endif
 
 namespace nines {
 
@@ -46,33 +40,6 @@ void MpiSession::abort(int exit_code) const { std::exit(exit_code); }
 
 namespace {
 
-/// The functions and handles of MPI that nines uses.
-struct MpiApi {
-  SharedLibrary library{
-      kMpiLibraryPath, "MPI",
-      "install the MPI that nines was built with, or add its folder to LD_LIBRARY_PATH"};
-  decltype(&MPI_Init_thread) init = library.find("MPI_Init_thread");
-  decltype(&MPI_Finalize) finalize = library.find("MPI_Finalize");
-  decltype(&MPI_Abort) abort = library.find("MPI_Abort");
-  decltype(&MPI_Comm_rank) get_rank = library.find("MPI_Comm_rank");
-  decltype(&MPI_Comm_size) get_size = library.find("MPI_Comm_size");
-  decltype(&MPI_Send) send = library.find("MPI_Send");
-  decltype(&MPI_Iprobe) probe = library.find("MPI_Iprobe");
-  decltype(&MPI_Get_count) get_count = library.find("MPI_Get_count");
-  decltype(&MPI_Recv) receive = library.find("MPI_Recv");
-  decltype(&MPI_Bcast) broadcast = library.find("MPI_Bcast");
-  decltype(&MPI_Allgather) all_gather = library.find("MPI_Allgather");
-#ifdef OPEN_MPI  // its handles are addresses of variables; those of the MPICH family are constants
-  MPI_Comm world = library.find("ompi_mpi_comm_world");
-  MPI_Datatype char_type = library.find("ompi_mpi_char");
-  MPI_Datatype uint64_type = library.find("ompi_mpi_uint64_t");
-#else
-  MPI_Comm world = MPI_COMM_WORLD;
-  MPI_Datatype char_type = MPI_CHAR;
-  MPI_Datatype uint64_type = MPI_UINT64_T;
-#endif
-};
-
 const MpiApi& mpi_api() {
   static const MpiApi api;
   return api;
@@ -81,23 +48,23 @@ const MpiApi& mpi_api() {
 enum MessageTag : int { kReportTag = 1, kAssignmentTag = 2 };
 
 /// Polls for a message. A blocking receive would spin, and there may be more ranks than cores.
-bool probe_message(int source_rank, int tag, MPI_Status& status) {
+bool probe_message(int source_rank, int tag, MpiApi::Status& status) {
   int has_message = 0;
   mpi_api().probe(source_rank, tag, mpi_api().world, &has_message, &status);
   return has_message != 0;
 }
 
-std::string receive_message(const MPI_Status& status) {
+std::string receive_message(MpiApi::Status status) {
   int size = 0;
-  mpi_api().get_count(&status, mpi_api().char_type, &size);
+  mpi_api().get_count(&status, mpi_api().byte_type, &size);
   std::string bytes(static_cast<std::size_t>(size), '\0');
-  mpi_api().receive(bytes.data(), size, mpi_api().char_type, status.MPI_SOURCE, status.MPI_TAG,
-                    mpi_api().world, MPI_STATUS_IGNORE);
+  mpi_api().receive(bytes.data(), size, mpi_api().byte_type, mpi_api().source_of(status),
+                    mpi_api().tag_of(status), mpi_api().world, &status);
   return bytes;
 }
 
 void send_message(const std::string& bytes, int destination_rank, int tag) {
-  mpi_api().send(bytes.data(), static_cast<int>(bytes.size()), mpi_api().char_type,
+  mpi_api().send(bytes.data(), static_cast<int>(bytes.size()), mpi_api().byte_type,
                  destination_rank, tag, mpi_api().world);
 }
 
@@ -160,7 +127,7 @@ bool has_mpi_support() { return true; }
 
 MpiSession::MpiSession() {
   int provided = 0;  // a lone rank may use threads, but only this thread calls MPI
-  mpi_api().init(nullptr, nullptr, MPI_THREAD_FUNNELED, &provided);
+  mpi_api().init(nullptr, nullptr, MpiApi::kThreadFunneled, &provided);
   mpi_api().get_rank(mpi_api().world, &rank_);
   mpi_api().get_size(mpi_api().world, &size_);
 }
@@ -175,16 +142,16 @@ void MpiSession::abort(int exit_code) const {
 std::string MpiSession::broadcast(const std::string& message) const {
   std::string text = message;
   std::uint64_t size = text.size();
-  mpi_api().broadcast(&size, 1, mpi_api().uint64_type, 0, mpi_api().world);
+  mpi_api().broadcast(&size, sizeof(std::uint64_t), mpi_api().byte_type, 0, mpi_api().world);
   text.resize(size);
-  mpi_api().broadcast(text.data(), static_cast<int>(size), mpi_api().char_type, 0, mpi_api().world);
+  mpi_api().broadcast(text.data(), static_cast<int>(size), mpi_api().byte_type, 0, mpi_api().world);
   return text;
 }
 
 std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const {
   std::vector<std::uint64_t> values(static_cast<std::size_t>(size_));
-  mpi_api().all_gather(&value, 1, mpi_api().uint64_type, values.data(), 1, mpi_api().uint64_type,
-                       mpi_api().world);
+  mpi_api().all_gather(&value, sizeof(std::uint64_t), mpi_api().byte_type, values.data(),
+                       sizeof(std::uint64_t), mpi_api().byte_type, mpi_api().world);
   return values;
 }
 
@@ -212,15 +179,15 @@ bool MpiSession::run_coordinator(RunBlockScheduler& scheduler,
     stopped = stopped || interrupted.load();
     std::erase_if(idle_workers,
                   [&](const auto& request) { return try_assign(request.first, request.second); });
-    MPI_Status status;
-    if (!probe_message(MPI_ANY_SOURCE, kReportTag, status)) {
+    MpiApi::Status status;
+    if (!probe_message(mpi_api().any_source, kReportTag, status)) {
       std::this_thread::sleep_for(std::chrono::microseconds(200));
       continue;
     }
     WorkerReport report = deserialize_report(receive_message(status));
     stopped = stopped || report.was_interrupted;
     scheduler.accept_simulated_blocks(std::move(report.blocks));
-    idle_workers.emplace_back(status.MPI_SOURCE, report.requested_block_count);
+    idle_workers.emplace_back(mpi_api().source_of(status), report.requested_block_count);
   }
   return scheduler.is_done();
 }
@@ -233,7 +200,7 @@ void MpiSession::run_worker(DesignCache& designs, const std::atomic<bool>& inter
     report.requested_block_count = sizer.blocks_per_batch();
     report.was_interrupted = interrupted.load();
     send_message(serialize_report(report), 0, kReportTag);
-    MPI_Status status;
+    MpiApi::Status status;
     while (!probe_message(0, kAssignmentTag, status)) {
       std::this_thread::sleep_for(std::chrono::microseconds(200));
     }

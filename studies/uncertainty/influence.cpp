@@ -12,7 +12,7 @@
 namespace nines {
 namespace {
 
-// docs/methods/statistics.md explains these constants.
+// The budget of all trials is the CPU time of the simulation itself, but at least this.
 constexpr double kMinInfluenceCpuBudget_s = 0.3;
 constexpr double kMaxInfluenceCpu_s = 60.0;
 constexpr double kBudgetShareOfChecks = 0.3;
@@ -24,6 +24,7 @@ constexpr double kCpuOfSlowBatch_s = 0.02;
 constexpr double kMinBatchesPerTrial = 4.0;
 constexpr double kMaxBatchesPerTrial = 2'048.0;
 constexpr std::ptrdiff_t kMaxRefinedInputs = 3;
+// A check fails, or an influence counts, if it exceeds its threshold here and is also significant.
 constexpr double kToleratedPredictionError = 0.12;
 constexpr double kNegligibleInfluence = 0.03;
 constexpr double kSignificantStandardErrors = 2.0;

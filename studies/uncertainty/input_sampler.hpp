@@ -1,4 +1,9 @@
 // Simulates a topology with each sample of its uncertain inputs, several samples at a time.
+//
+// Each sample reloads the topology: inputs also reach derived values and validation, so swapping
+// distributions would be wrong. It reuses the nominal cut sets and branch counts, whose search
+// costs more than the runs, unless a range can change how many failures a service survives: a range
+// on a rate, a number of writes or, with `serves_at_least`, a percentage.
 #pragma once
 
 #include <cstdint>

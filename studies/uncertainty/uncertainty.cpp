@@ -15,7 +15,8 @@
 namespace nines {
 namespace {
 
-// docs/methods/statistics.md explains these constants.
+// The summary simulates the first number of samples or, if that is too slow, predicts the second. A
+// simulated sample gets the fewest runs that meet all the limits below.
 constexpr std::size_t kDefaultInputSamples = 60;
 constexpr std::size_t kPredictedInputSamples = 1'000;
 constexpr std::size_t kPilotInputSamples = 15;
@@ -28,6 +29,7 @@ constexpr double kMinRareEventRunsPerSample = 48.0;
 // Relative standard error of a sample's downtime: the most allowed, and the least worth paying for.
 constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
+// For log downtime in the pilot. If a pilot sample has no downtime, all samples get the most runs.
 constexpr double kTargetNoiseToInputVariance = 0.25;
 constexpr double kMinInputSamplingCpuBudget_s = 0.5;
 

@@ -6,6 +6,7 @@
 #include <link.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "engine/base/check.hpp"
 #include "nines_version.hpp"

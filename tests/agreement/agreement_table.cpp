@@ -1,4 +1,4 @@
-// Prints docs/validation/three-methods.md: unavailabilities of the example topologies by three
+// Prints tests/agreement/three-methods.md: unavailabilities of the example topologies by three
 // methods.
 #include <atomic>
 #include <chrono>
@@ -27,7 +27,7 @@ constexpr const char* kPageHeader = R"(# Cross-check of three methods
 This page compares the unavailability of library topologies as computed by three methods that
 share little code. All times are made exponential. Topologies that only simulation can evaluate
 are omitted. The tests check that the methods agree; `nines_agreement >
-docs/validation/three-methods.md` writes this page.
+tests/agreement/three-methods.md` writes this page.
 
 | Method | How it works |
 |---|---|

@@ -1,4 +1,6 @@
 // Tests the window's response to each scripted command against the snapshots in snapshots/.
+// Each command, such as "$ select web-1, web-2", is followed by its changes to the window and the
+// document. driver.hpp describes the commands; `nines_driven` reads them from standard input.
 // To accept new output after reviewing it: NINES_ACCEPT=1 ctest -R gui.WindowSnapshot
 #include "gui/style/formatting.hpp"
 #include "tests/gui/driver.hpp"

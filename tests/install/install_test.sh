@@ -73,7 +73,7 @@ for package in "$work"/packages/*.deb; do
   depends=$(dpkg-deb -f "$package" Depends)
   case $package in
     */nines_*)
-      for library in libyaml-cpp libgvc; do
+      for library in libyaml-cpp graphviz; do
         grep -q $library <<<"$depends" || fail "nines depends on $depends"
       done
       ;;

@@ -1,4 +1,4 @@
-// Tests the example measure and policy of the manual, which are compiled from its pages.
+// Tests the example measure and policy of the manual: all_up.cpp and all_of.cpp.
 #include "engine/contract/what_if_state.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/policies/policy.hpp"

@@ -109,7 +109,7 @@ with tempfile.TemporaryDirectory() as folder:
     (work / "faster.yaml").write_text(shop.replace("mttr: 6h", "mttr: 3h"))
     study = blocks(guides / "parameter-sweeps.md", "yaml")[0]
     (work / "mine.yaml").write_text(study + "runs: 128\n")
-    (work / "haproxy.cfg").write_text(blocks(guides / "import.md", "haproxy")[0])
+    (work / "haproxy.cfg").write_text(blocks(guides / "import-haproxy.md", "haproxy")[0])
     (work / "keepalived.conf").write_text(blocks(guides / "import-keepalived.md", "keepalived")[0])
     shutil.copytree(guides / "chart", work / "chart")
     (work / "fleet.csv").write_text(blocks(guides / "fit.md", "csv")[0])

@@ -20,14 +20,15 @@ source, program = (pathlib.Path(path).resolve() for path in sys.argv[1:3])
 guides = source / "docs" / "guides"
 
 
-def first_block(page, language):
-    return re.search(f"```{language}\n(.*?)```", (guides / page).read_text(encoding="utf-8"), re.S)[1]
+def blocks(page, language):
+    return re.findall(f"```{language}\n(.*?)```", (guides / page).read_text(encoding="utf-8"), re.S)
 
 
-slo_steps = yaml.safe_load(first_block("slos.md", "yml"))["jobs"]["nines"]["steps"]
-shop = first_block("slos.md", "yaml")
-# The guide to reviews replaces the last two steps.
-chart_steps = slo_steps[:-2] + yaml.safe_load(first_block("review.md", "yml"))
+workflow, helm_step = map(yaml.safe_load, blocks("pull-requests.md", "yml"))
+assert workflow["jobs"]["nines"]["env"] == {"ARCHIVE_URL": "${{ vars.NINES_ARCHIVE_URL }}"}
+slo_steps = workflow["jobs"]["nines"]["steps"]
+chart_steps = slo_steps[:-2] + helm_step
+shop = blocks("slos.md", "yaml")[0]
 
 STUBS = {
     "bin/apt-get": 'for word; do case $word in ./*.deb) install "$word" bin/nines;; esac; done',
@@ -55,7 +56,7 @@ def check_out(work, changed_files, nines_commit):
     shutil.copy(source / "tests" / "manual" / "stubs" / "helm", work / "bin")
 
 
-def run_job(steps, event, changed_files, nines_commit="1" * 40):
+def run_job(steps, event, changed_files, nines_commit="1" * 40, archive_url=""):
     """Returns whether nines was built, the names of the failed steps, and the job summary."""
     with tempfile.TemporaryDirectory() as folder:
         work = pathlib.Path(folder)
@@ -64,15 +65,21 @@ def run_job(steps, event, changed_files, nines_commit="1" * 40):
         summary.touch()
         environment = dict(os.environ, PATH=f"{work / 'bin'}{os.pathsep}{os.environ['PATH']}",
                            GITHUB_BASE_REF="main" if event == "pull_request" else "",
+                           ARCHIVE_URL=archive_url, RUNNER_TEMP=tempfile.mkdtemp(dir=work),
+                           GITHUB_PATH=str(work / "path"),
                            GITHUB_OUTPUT=str(output), GITHUB_STEP_SUMMARY=str(summary))
         failed, cache_hit = [], False
         for step in steps:
-            conditions = {None: not failed,
+            conditions = {"": not failed,
                           "steps.cache.outputs.cache-hit != 'true'": not failed and not cache_hit,
+                          "env.ARCHIVE_URL == ''": not failed and not archive_url,
+                          "env.ARCHIVE_URL != ''": not failed and archive_url,
                           "github.event_name == 'pull_request'": not failed and event == "pull_request",
                           "${{ !cancelled() }}": True}
-            if not conditions[step.get("if")]:
+            if not all(conditions[part] for part in step.get("if", "").split(" && ")):
                 continue
+            if (work / "path").exists():
+                environment["PATH"] = (work / "path").read_text().strip() + os.pathsep + environment["PATH"]
             if "run" in step:
                 if subprocess.run(["sh", "-ec", step["run"]], cwd=work, env=environment, check=False).returncode:
                     failed.append(step.get("name", step["run"]))
@@ -90,8 +97,8 @@ def expect(job, built, failed, words=""):
     assert job[:2] == (built, failed) and words in job[2], job
 
 
-def run_slo_job(event, topology, *nines_commit):
-    return run_job(slo_steps, event, {"storefront.yaml": topology}, *nines_commit)
+def run_slo_job(event, topology, *options):
+    return run_job(slo_steps, event, {"storefront.yaml": topology}, *options)
 
 
 def run_chart_job(old, new):
@@ -111,3 +118,11 @@ expect(run_slo_job("push", shop, "2" * 40), False, [])
 
 expect(run_chart_job("tag: 1.4.0", "tag: 1.5.0"), False, [], "nines")
 expect(run_chart_job("webReplicas: 2", "webReplicas: 1"), False, [COMPARE], "`replicas` 2 → 1")
+
+# With an archive, nothing is compiled, even for a commit that is not in the cache.
+with tempfile.TemporaryDirectory() as releases:
+    launcher = pathlib.Path(releases, "nines-0-linux-x86_64/bin/nines")
+    launcher.parent.mkdir(parents=True)
+    launcher.symlink_to(program)
+    url = "file://" + shutil.make_archive(f"{releases}/archive", "gztar", releases, "nines-0-linux-x86_64")
+    expect(run_slo_job("pull_request", slower, "3" * 40, url), False, [COMPARE], "is worse in downtime")

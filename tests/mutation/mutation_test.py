@@ -8,6 +8,8 @@ behind a switch. Every command that has recorded figures, a text or a digest, an
 longer than seconds, then looks at all mistakes at once. Where it fails, they are halved until one is left:
 that is noticed if the test fails with it alone, and passes without. What has noticed a mistake looks first
 the next time. Exits with 1 if fewer than 95 % are noticed.
+
+The test mutation.patches_apply fails if a patch no longer applies.
 """
 import argparse
 import collections

@@ -1,4 +1,4 @@
-// Prints docs/validation/measured.md, which compares measurements of real software with
+// Prints tests/reference/measured.md, which compares measurements of real software with
 // simulations.
 #include <cstdio>
 #include <exception>

@@ -21,6 +21,7 @@ from digests import add_record_options, digest, may_record
 
 HERE = pathlib.Path(__file__).resolve().parent
 SAID = HERE / "commands.txt"
+VERSION = re.search(r"nines VERSION (\S+)", (HERE.parents[1] / "CMakeLists.txt").read_text())[1]
 # How long something took is another each time.
 TOOK = re.compile(r"(?<=\S)   (\x1b\[2m)?\d+\.\d s(\x1b\[0m)?$|(?<=  ) in [\d.]+ m?s$|(,|(?<=runs)) in [\d.]+ m?s",
                   re.MULTILINE)
@@ -41,6 +42,8 @@ def printed(program: str, script: str, folder: str) -> str:
     code = f"exit code {done.returncode}\n" if done.returncode else ""
     text = re.sub(r"\d+\.\d{7,}(e-\d+)?", six_digits, TOOK.sub("", done.stdout))
     text = re.sub(r" \(commit [\w-]+\)", "", text)
+    text = re.sub(rf"(?<![\d.]){re.escape(VERSION)}(?!\.?\d)", "VERSION", text)
+    text = re.sub(r"not in range \[(\d+) - (\d+)\]", r"not in range \1 to \2", text)  # newer CLI11
     return f"{text.rstrip()}\n{code}"
 
 

@@ -31,6 +31,7 @@ from yaml_edits import changed
 RECORDED = HERE / "generated_inputs.txt"
 CHANGED = 12  # copies of a topology
 REPORTED = 3  # mismatches that are explained in full
+RECORDED_QT = "6.4"  # the cases of the window record pixel positions, which differ between versions
 PRINT_EXIT_CODES = "trap 'echo exit code $?' ERR; "
 # No input excuses these.
 BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|: syntax error|Traceback|"
@@ -102,6 +103,12 @@ def record(digests: dict[str, str]) -> None:
     RECORDED.write_text("\n".join(lines) + "\n", encoding="utf-8")
 
 
+def uses_another_qt(program: str) -> bool:
+    library = printed(program, "realpath $(ldd $(command -v nines_driven) | grep -o '/.*libQt6Core[^ ]*')", ".")
+    version = re.search(r"libQt6Core\.so\.(\d+\.\d+)", library)
+    return version is not None and version[1] != RECORDED_QT
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
@@ -118,7 +125,10 @@ def main() -> int:
         before = said_by(asked.against) if asked.against else {}
     broken = [f"{case}: {line}" for case, text in now.items() for line in text.split("\n----\n", 1)[1].splitlines()
               if BROKEN.search(line)]
-    digests = {case: digest(text) for case, text in now.items()}
+    if not before and uses_another_qt(asked.program):
+        print(f"not Qt {RECORDED_QT}: the cases of the window were checked for faults, but not compared")
+        chosen = [case for case in chosen if not case.startswith("window-")]
+    digests = {case: digest(now[case]) for case in chosen}
     if asked.show:
         print("\n".join(f"==== {case}\n{text}" for case, text in now.items()))
     elif not before and not broken and may_record(asked.record, recorded(), digests):

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Holds every figure of `nines run`, `solve` and `spof` to the recorded ones: of the library, and of small
-topologies that together have nearly all keys of the language and pairs of mechanisms that may meet.
+topologies that together have nearly all keys of the language and pairs of mechanisms that may meet:
+those in written.yaml, and 200 in generated.yaml.
 
     tests/snapshots/results.py PROGRAM [TOPOLOGY…]      compares, and exits with 1 if some differ
     tests/snapshots/results.py PROGRAM --record         records new wording; --record-figures: figures too

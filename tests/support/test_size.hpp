@@ -1,4 +1,6 @@
 // Selects quick or long test sizes. `scripts/test.sh --long` sets NINES_LONG=1 for the long ones.
+// A statistical test allows a deviation of five standard errors. The standard error may be at most
+// 4 % of the value in a quick test, and 2 % in a long one.
 #pragma once
 
 #include <cstdlib>

@@ -1,4 +1,7 @@
 // Makes all distributions exponential, so that a simulation can be compared with the Markov chain.
+//
+// This includes load profiles, maintenance schedules and scaling stages, which keep their mean
+// durations but no longer follow the calendar.
 #pragma once
 
 #include "engine/contract/builder.hpp"

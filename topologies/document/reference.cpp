@@ -136,8 +136,21 @@ void append_section(std::string& out, const std::string& title, const MapSchema&
   }
 }
 
-/// Appends three tables for a set of kinds or policies: their descriptions, which of them accepts
-/// each shared key, and all keys, with the shared ones first.
+/// Names the `accepting` kinds or policies, or the others if that is shorter. Empty for all.
+std::string format_accepting_variants(const std::vector<const MapSchema*>& variants,
+                                      const std::vector<std::size_t>& accepting) {
+  std::vector<std::size_t> others;
+  for (std::size_t i = 0; i < variants.size(); ++i) {
+    if (!std::ranges::binary_search(accepting, i)) others.push_back(i);
+  }
+  if (others.empty()) return "";
+  const auto name = [&](std::size_t i) { return variants[i]->name; };
+  if (others.size() + 1 < accepting.size()) return " (all but " + join(others, ", ", name) + ")";
+  return " (" + join(accepting, ", ", name) + ")";
+}
+
+/// Appends two tables for a set of kinds or policies: their descriptions, and all keys, with the
+/// shared ones first.
 void append_kinds_or_policies_section(std::string& out, const std::string& tag_key,
                                       const std::vector<const MapSchema*>& variants) {
   std::vector<KeyReferenceRow> rows;
@@ -159,27 +172,6 @@ void append_kinds_or_policies_section(std::string& out, const std::string& tag_k
   for (const MapSchema* variant : variants)
     out += fmt::format("| `{}` | {} |\n", variant->name, variant->help);
 
-  out += "\n| key |";
-  for (const MapSchema* variant : variants) out += fmt::format(" {} |", variant->name);
-  out += "\n|---|" + [&] {
-    std::string columns;
-    for (std::size_t i = 0; i < variants.size(); ++i) columns += ":-:|";
-    return columns;
-  }() + "\n";
-  std::vector<std::string> listed_keys;
-  for (const KeyReferenceRow& row : rows) {
-    if (row.key_path != row.top_level_key() || std::ranges::count(listed_keys, row.key_path) > 0)
-      continue;
-    listed_keys.push_back(row.key_path);
-    const std::vector<std::size_t> accepting = variants_with_key(row.key_path);
-    if (accepting.size() < 2) continue;
-    out += fmt::format("| `{}` |", row.key_path);
-    for (std::size_t i = 0; i < variants.size(); ++i) {
-      out += std::ranges::binary_search(accepting, i) ? " ● |" : " |";
-    }
-    out += "\n";
-  }
-
   out += table_header();
   sort_stably(rows, [](const KeyReferenceRow& a, const KeyReferenceRow& b) {
     const auto rank = [](const KeyReferenceRow& row) {
@@ -188,14 +180,11 @@ void append_kinds_or_policies_section(std::string& out, const std::string& tag_k
     return rank(a) < rank(b);
   });
   for (const KeyReferenceRow& row : rows) {
-    std::string qualifier;  // names the kinds or policies if only some have this row
-    if (row.accepting_schema_indices.size() < 2 ||
-        row.accepting_schema_indices != variants_with_key(row.top_level_key())) {
-      qualifier = " (" +
-                  join(row.accepting_schema_indices, ", ",
-                       [&](std::size_t i) { return variants[i]->name; }) +
-                  ")";
-    }
+    const std::vector<std::size_t>& accepting = row.accepting_schema_indices;
+    const bool follows_parent = row.key_path != row.top_level_key() && accepting.size() > 1 &&
+                                accepting == variants_with_key(row.top_level_key());
+    const std::string qualifier =
+        follows_parent ? "" : format_accepting_variants(variants, accepting);
     out += fmt::format("| `{}`{} | {} |\n", row.key_path, qualifier, row.markdown_cells);
   }
 }
@@ -251,8 +240,7 @@ std::string make_language_reference() {
   out +=
       "\n## Components, links, domains and streams\n\n"
       "Each component has a `kind`. Links, domains and streams have their own top-level sections\n"
-      "and no `kind`. The second table shows which kinds accept each shared key. In the third\n"
-      "table, a kind in brackets after a key means that only this kind accepts the key.\n"
+      "and no `kind`. Brackets after a key, or after its parent, name the kinds that accept it.\n"
       "\n"
       "A component with a `type` inherits all keys of that type and may override them. Nested\n"
       "maps, such as failure modes with the same name, are merged key by key. To remove an\n"
@@ -266,8 +254,8 @@ std::string make_language_reference() {
   out +=
       "\n## Groups\n\n"
       "Each group has a `policy`. Its `members` are names or patterns such as `web-*`, where `*`\n"
-      "matches any text. The second table shows which policies accept each shared key. In the\n"
-      "third table, policies in brackets after a key mean that the row applies only to them.\n";
+      "matches any text. Brackets after a key, or after its parent, name the policies that\n"
+      "accept it.\n";
   append_kinds_or_policies_section(out, "policy", schemas_of(all_policies()));
 
   append_section(out, "Services", service_schema());

@@ -1,7 +1,6 @@
 #include "topologies/document/write.hpp"
 
 #include <algorithm>
-#include <regex>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -11,6 +10,7 @@
 #include "topologies/document/derived.hpp"
 #include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/reader.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -150,7 +150,7 @@ class YamlWriter {
 
   /// Replaces each `empirical(file=…)` with its samples, so that the text is self-contained.
   std::string inline_sample_files(const std::string& text) const {
-    static const std::regex file_regex("empirical\\( *file=([^ )]*) *\\)");
+    static const std::regex file_regex = make_regex("empirical\\( *file=([^ )]*) *\\)");
     std::smatch match;
     if (text.find("file=") == std::string::npos || !std::regex_search(text, match, file_regex)) {
       return text;

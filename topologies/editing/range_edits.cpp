@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <regex>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -10,10 +9,12 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -65,7 +66,7 @@ std::string range_with_members(const std::vector<std::string>& names) {
 
 /// Returns the new name of the range `key` that `size` asks for, or "" if `size` is invalid.
 std::string resized_name(const std::string& key, const YamlValue& size) {
-  static const std::regex brackets("\\[[^\\]]*\\]");
+  static const std::regex brackets = make_regex("\\[[^\\]]*\\]");
   const auto without_numbers = [](const std::string& name) {
     return std::regex_replace(name, brackets, "[]");
   };
@@ -298,11 +299,11 @@ std::vector<DocumentChange> take_range_edits(std::vector<DocumentChange>& change
     return written.contains({change.path[0], change.path[1]}) && !resizes_range(change) &&
            !copies_or_extends_entry(change);
   };
-  const auto first_edit = std::stable_partition(changes.begin(), changes.end(), is_plain);
+  const auto first_edit = partition_stably(changes, is_plain);
   std::vector<DocumentChange> taken(first_edit, changes.end());
   changes.erase(first_edit, changes.end());
   // Resize first, because the other edits may split a range.
-  std::stable_partition(taken.begin(), taken.end(), resizes_range);
+  partition_stably(taken, resizes_range);
   return taken;
 }
 

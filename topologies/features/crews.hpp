@@ -1,4 +1,7 @@
 // Crews, and the repairs and tasks that name them.
+//
+// With a `shared` or `random` discipline, each event scans all the crew's jobs, which is slow with
+// ten thousand jobs.
 #pragma once
 
 #include <set>

@@ -1,5 +1,8 @@
 // Where writes are stored and what destroys them: `destroys_data`, backups, and the groups that get
 // writes as a dependency.
+//
+// Backups and snapshots at random intervals each cost an event. At a constant interval they are
+// computed instead; snapshots also need a constant `ship` that is shorter than `every`.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,7 @@
 // The `deadline` and `request_duration` keys of maintenance.
+//
+// Requests that `request_duration` cuts off appear in no trace or playback. None are counted while
+// a later group on the request path is overloaded.
 #pragma once
 
 #include "topologies/document/topology.hpp"

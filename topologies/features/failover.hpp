@@ -1,4 +1,8 @@
 // What a group's failover needs: witness, heartbeat paths, targets, dependencies and fence devices.
+//
+// A fence device that recovers is used at once. With several active members, failovers are paired
+// with failures in chronological order, whichever members are involved. A VRRP group has one
+// tracking script with one weight.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,7 @@
 // Finds the hosted components that hand over a role before a drain evicts them.
+//
+// Only a member that runs directly on the drained host hands over its role. A member on an evicted
+// VM, in a nested group, or that is preempted counts as failed.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,7 @@
 // Groups and their members. Each policy checks the rest of a group's keys.
+//
+// The simulation usually only counts the members in each state. With `skew`, replication, a backup
+// server that retries reach, or members that all differ, each new state evaluates every member.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,8 @@
 // Why a member that works can fail its health checks: a failure with `effect: mute`, or a target
 // of `check_depends_on` that is down or unreachable.
+//
+// Real checks follow one schedule. The model draws the time until the next check separately for
+// each failure.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,11 @@
 // Components that run on hosts (`runs_on`), and their disruption budgets.
+//
+// A component has at most one `anti_affinity`, one `affinity` and one `spread` rule. `priority`
+// decides who gets room, but does not delay lower priorities. With `affinity`, the first component
+// to move ignores whether the others will fit. A live migration takes no time, and a rolling update
+// leaves each member on its host. Each pair of a guest and a possible host takes about 500 bytes. A
+// move takes time for each host, or with rules, priorities, links or unequal requests for each
+// guest.
 #pragma once
 
 #include <functional>

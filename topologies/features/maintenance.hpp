@@ -1,4 +1,8 @@
 // Planned maintenance and deployments.
+//
+// No result gives the duration of a rollout, or the fewest and most members during it; `nines
+// trace` shows single rollouts. After `abort_after` a host accepts pods again, whereas `kubectl
+// drain` leaves it cordoned.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,10 @@
 // Replicated groups, their replication streams and their backups.
+//
+// Simplifications: of the in-sync replicas, the one with the lowest mean lag is promoted, even if
+// another is ahead; of those catching up, the most recently disconnected. A replica dropped from an
+// in-sync set is not promoted even if it missed no writes, and replicas outside a set that
+// `acknowledged_by` limits have no lag. If the last replica of a chain is promoted while one with
+// more writes is down, that one rejoins without a resync although it has diverged.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,9 @@
 // Sharded groups: the members of each shard, and the votes and key ranges that shards share.
+//
+// Each shard has its own failovers and resyncs, so a member's failure causes events for each of its
+// shards. Without those, shards with the same replicas and load are simulated once, but the search
+// for rare causes still visits each. If primaries vote on failovers over links, the model grows
+// with the square of the members.
 #pragma once
 
 #include <vector>

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "engine/base/utf8.hpp"
 

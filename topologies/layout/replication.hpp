@@ -1,4 +1,7 @@
 // What a drawing says about replication: the role of each member, and who sends writes to whom.
+//
+// An arrow's label shows the mean `lag`, without the network `delay`. Playback shows no backlog for
+// shards that share their servers.
 #pragma once
 
 #include <compare>

@@ -2,6 +2,9 @@
 // flowing downwards. Start here; rows.hpp and columns.hpp assign the components, chips.hpp
 // fills the cards, stream_routing.hpp and edge_routing.hpp add the lines, and key.hpp explains
 // them.
+//
+// A component is drawn only in its first domain and group. A hidden link appears when it is cut or
+// selected, and playback shows no traffic on it.
 #pragma once
 
 #include <map>

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <functional>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/document/document.hpp"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <regex>
 #include <string>
 
 #include "models/mechanisms/failures/failure_modes.hpp"
@@ -17,6 +16,7 @@
 #include "topologies/features/maintenance.hpp"
 #include "topologies/features/replication.hpp"
 #include "topologies/features/ride_through.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -98,7 +98,8 @@ void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& dia
       warn_about_ambiguous_decimal_points(entry.value, diagnostics);
   }
   if (node.kind != YamlValue::Kind::scalar || node.text.find('.') == std::string::npos) return;
-  static const std::regex number_regex("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
+  static const std::regex number_regex =
+      make_regex("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
   std::smatch match;
   if (!std::regex_search(node.text, match, number_regex)) return;
   std::string decimals = match[3];

@@ -8,9 +8,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include <boost/container_hash/hash.hpp>
-
 #include "engine/base/check.hpp"
+#include "engine/base/hash.hpp"
 #include "engine/base/interrupted.hpp"
 #include "engine/solve/combine.hpp"
 #include "engine/solve/key_table.hpp"
@@ -75,8 +74,16 @@ class FrontierBdd {
                           const std::vector<std::vector<double>>& node_mass,
                           const std::vector<double>& down_by_level, BddResult& result) const;
 
+  struct SignatureHash {
+    std::size_t operator()(const std::vector<std::uint32_t>& signature) const {
+      std::uint64_t hash = 0;
+      for (const std::uint32_t word : signature) hash = hash_mix(hash ^ word);
+      return hash;
+    }
+  };
+
   const FrontierBddTables tables_;
-  std::unordered_map<std::vector<std::uint32_t>, Outcome, boost::hash<std::vector<std::uint32_t>>>
+  std::unordered_map<std::vector<std::uint32_t>, Outcome, SignatureHash>
       outcome_cache_;  ///< outcomes of the states seen at the current BDD level
 };
 

@@ -4,14 +4,11 @@
 #include <map>
 #include <stdexcept>
 #include <string_view>
-#include <type_traits>
 
 #include <fmt/format.h>
-#include <graphviz/gvc.h>
 
-#include "engine/base/shared_library.hpp"
+#include "engine/base/subprocess.hpp"
 #include "engine/base/text.hpp"
-#include "nines_libraries.hpp"
 
 namespace nines {
 namespace {
@@ -214,130 +211,16 @@ std::string format_dot(const Topology& topology, const std::vector<std::size_t>&
   return DotWriter(topology, spofs).write();
 }
 
-namespace {
-
-/// The functions and variables of Graphviz that nines uses.
-struct GraphvizApi {
-  SharedLibrary library{
-      kGraphvizLibraryPath, "Graphviz",
-      "install Graphviz (Debian: libgvc6), or use --dot to print the diagram as text"};
-  decltype(&gvContext) create_context = library.find("gvContext");
-  decltype(&gvFreeContext) free_context = library.find("gvFreeContext");
-  decltype(&gvLayout) lay_out = library.find("gvLayout");
-  decltype(&gvFreeLayout) free_layout = library.find("gvFreeLayout");
-  decltype(&gvRenderData) render = library.find("gvRenderData");
-  decltype(&gvFreeRenderData) free_rendered = library.find("gvFreeRenderData");
-  decltype(&agread) read_graph = library.find("agread");
-  decltype(&agclose) close_graph = library.find("agclose");
-  decltype(&agstrdup) copy_name = library.find("agstrdup");
-  decltype(&AgIdDisc) default_id_discipline = library.find("AgIdDisc");
-  decltype(&AgIoDisc) default_io_discipline = library.find("AgIoDisc");
-  decltype(&AgDefaultDisc) default_disciplines = library.find("AgDefaultDisc");
-};
-
-const GraphvizApi& graphviz() {
-  static const GraphvizApi api;
-  return api;
-}
-
-/// Assigns ids to the names of a graph in order of appearance. By default Graphviz uses a name's
-/// address as its id and orders boxes by id, which makes the layout non-deterministic.
-struct GraphvizIdTable {
-  graph_t* graph;
-  std::map<std::string, IDTYPE> id_by_name = {};
-  std::vector<char*> name_by_id = {nullptr};  ///< null for an anonymous object
-};
-
-long map_name_to_id(void* state, int, char* name, IDTYPE* id, int create) {
-  GraphvizIdTable& id_table = *static_cast<GraphvizIdTable*>(state);
-  if (name != nullptr) {
-    const auto known = id_table.id_by_name.find(name);
-    if (known != id_table.id_by_name.end()) {
-      *id = known->second;
-      return 1;
-    }
-    if (create == 0) return 0;
-    id_table.id_by_name[name] = id_table.name_by_id.size();
-  }
-  *id = id_table.name_by_id.size();
-  id_table.name_by_id.push_back(name == nullptr ? nullptr
-                                                : graphviz().copy_name(id_table.graph, name));
-  return 1;
-}
-
-int read_chunk(void* remaining, char* buffer, int buffer_size) {
-  auto& text = *static_cast<std::string_view*>(remaining);
-  const std::size_t count = text.copy(buffer, static_cast<std::size_t>(buffer_size));
-  text.remove_prefix(count);
-  return static_cast<int>(count);
-}
-
-/// Parses a DOT graph with deterministic ids. Returns null on a syntax error.
-graph_t* parse_dot(std::string_view dot) {
-  static Agiddisc_t id_discipline = *graphviz().default_id_discipline;
-  static Agiodisc_t io_discipline = *graphviz().default_io_discipline;
-  static Agdisc_t disciplines = *graphviz().default_disciplines;
-  id_discipline.open = [](graph_t* graph, Agdisc_t*) -> void* {
-    return new GraphvizIdTable{graph};
-  };
-  id_discipline.map = map_name_to_id;
-  id_discipline.free = [](void*, int, IDTYPE) {};  // names are freed with the graph
-  id_discipline.print = [](void* id_table, int, IDTYPE id) {
-    return static_cast<GraphvizIdTable*>(id_table)->name_by_id[id];
-  };
-  id_discipline.close = [](void* id_table) { delete static_cast<GraphvizIdTable*>(id_table); };
-  io_discipline.afread = read_chunk;
-  disciplines.id = &id_discipline;
-  disciplines.io = &io_discipline;
-  return graphviz().read_graph(&dot, &disciplines);
-}
-
-/// Owns a Graphviz context, a graph and its layout.
-class GraphvizGraph {
- public:
-  explicit GraphvizGraph(const std::string& dot) : context_(graphviz().create_context()) {
-    graph_ = parse_dot(dot);
-    if (graph_ == nullptr) throw std::runtime_error("Graphviz could not parse the diagram");
-  }
-  ~GraphvizGraph() {
-    if (has_layout_) graphviz().free_layout(context_, graph_);
-    if (graph_ != nullptr) graphviz().close_graph(graph_);
-    graphviz().free_context(context_);
-  }
-  GraphvizGraph(const GraphvizGraph&) = delete;
-  GraphvizGraph& operator=(const GraphvizGraph&) = delete;
-
-  void lay_out() {
-    if (graphviz().lay_out(context_, graph_, "dot") != 0) {
-      throw std::runtime_error("Graphviz could not lay out the diagram");
-    }
-    has_layout_ = true;
-  }
-  GVC_t* context() { return context_; }
-  graph_t* graph() { return graph_; }
-
- private:
-  GVC_t* context_;
-  graph_t* graph_ = nullptr;
-  bool has_layout_ = false;
-};
-
-}  // namespace
-
 std::string render_svg(const std::string& dot) {
-  GraphvizGraph drawing(dot);
-  drawing.lay_out();
-  char* data = nullptr;
-  // The length parameter is size_t since Graphviz 13, and unsigned in earlier versions.
-  using Length = std::conditional_t<std::is_invocable_v<decltype(gvRenderData)*, GVC_t*, graph_t*,
-                                                        const char*, char**, unsigned*>,
-                                    unsigned, std::size_t>;
-  Length length = 0;
-  const int status = graphviz().render(drawing.context(), drawing.graph(), "svg", &data, &length);
-  std::string svg = status == 0 ? std::string(data, length) : "";
-  if (data != nullptr) graphviz().free_rendered(data);
-  if (status != 0) throw std::runtime_error("Graphviz could not render the diagram as SVG");
-  return svg;
+  const std::optional<std::string> program = find_program_on_path("dot");
+  if (!program) {
+    throw std::runtime_error(
+        "cannot load Graphviz: its program `dot` is not on the PATH\n"
+        "hint: install the package graphviz, or use --dot to print the diagram as text");
+  }
+  const std::optional<std::string> svg = read_program_output(*program, "-Tsvg", dot);
+  if (!svg) throw std::runtime_error(*program + ": Graphviz could not draw the diagram");
+  return *svg;
 }
 
 }  // namespace nines

@@ -12,8 +12,8 @@ namespace nines {
 /// Returns the topology in the DOT language. `spofs` holds the indices of components to highlight.
 std::string format_dot(const Topology& topology, const std::vector<std::size_t>& spofs);
 
-/// Lays out a DOT graph with Graphviz's "dot" and returns SVG. Not thread-safe, because Graphviz
-/// has global state. Throws std::runtime_error if Graphviz cannot be loaded or fails.
+/// Returns a DOT graph as SVG. Runs Graphviz's program `dot`, because the binary interface of its
+/// library differs between versions. Throws std::runtime_error if `dot` is missing or fails.
 std::string render_svg(const std::string& dot);
 
 }  // namespace nines

@@ -1,6 +1,12 @@
 // Structural analysis (`nines spof`): single points of failure (SPOFs), minimal cut sets and
 // importance measures, without simulation. Start here, then read structure_function.hpp, which
 // decides whether a service is up, and bdd.hpp, which computes probabilities.
+//
+// At most about 20,000 cut sets are listed: the smallest, and those of the least reliable
+// components. If a client only needs to reach enough members of one group, time grows about
+// linearly with the racks; above about eight spines whose links can fail, the probability is a pair
+// of bounds. With several groups, cut sets are fast only if most racks are equal. A Birnbaum
+// importance below 1e-12 of the unavailability may come out as 0.
 #pragma once
 
 #include <atomic>

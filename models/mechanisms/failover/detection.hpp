@@ -52,6 +52,8 @@ struct HealthCheck {
   DistributionPtr detection_delay(ObservedSymptom symptom) const;
   /// Returns the time from the end of a fault until the member is marked up. To stay in step with
   /// the checks, callers take the quantile given by the position in the current check cycle.
+  /// The first check comes a full interval after the member is marked down. Later checks have a
+  /// random offset, because real checks drift.
   DistributionPtr mark_up_delay(ObservedSymptom symptom) const;
   /// Returns the time between the ends of two failed checks of a member that is marked down.
   double check_period_while_down_s(ObservedSymptom symptom) const {
@@ -84,6 +86,7 @@ struct Vrrp {
   /// the script's weight has left the master with the lower priority.
   DistributionPtr script_preemption_delay(double priority) const;
   /// Returns the time for which a starting router listens for a master before it becomes master.
+  /// This is three advertisement intervals plus the skew time.
   double master_down_interval_s(double priority) const {
     return 3 * advertisement_interval_s + skew_time_s(priority);
   }
@@ -140,6 +143,7 @@ bool vrrp_tracks_nothing(const VrrpSpec& vrrp);
 bool detects_perfectly(const GroupSpec& group);
 bool detects_by_failed_requests(const GroupSpec& group);
 /// Returns the time from a fault until `failed_request_limit` Poisson requests have failed.
+/// A member's request rate is the workload divided evenly among the members.
 DistributionPtr failed_request_detection_delay(int failed_request_limit, double rate_per_s,
                                                double time_to_fail_request_s);
 
@@ -170,6 +174,7 @@ class SymptomClassifier {
   SymptomClassifier() = default;
   SymptomClassifier(const CompiledGroup::Member& member, const DetectionConfig& detection);
   /// Returns how a non-serving member appears to checks. If `usable`, it runs but is unreachable.
+  /// A silent failure masks all others. A nested group is silent while it is unavailable.
   ObservedSymptom classify(const StateView& state, bool usable) const;
   bool has_lost_heartbeat(const StateView& state) const;
   /// Returns the failure modes that affect the symptom, so that callers can subscribe to them.

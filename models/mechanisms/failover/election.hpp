@@ -62,6 +62,7 @@ struct ElectionConfig {
 /// Practice", 2014, section 6.2). An election runs while no leader has a majority and some member
 /// could win. Before a planned stop, the leader transfers leadership to a member that could win
 /// (section 3.10).
+/// At the start, the first eligible member leads. Raft's timeouts run from the last heartbeat.
 std::unique_ptr<const Reaction> make_election(ElectionConfig config);
 
 }  // namespace nines

@@ -159,6 +159,9 @@ struct FailoverConfig {
 ///
 /// With `shard_primaries_vote`, a member can become or stay active only while it reaches a majority
 /// of the primaries of all shards, and no member is declared dead without that majority.
+///
+/// If a standby fails while it takes over, the next one does, and `automatic` is drawn again. When
+/// a split brain ends, the member that became active last stays active, except with VRRP.
 std::unique_ptr<const Reaction> make_failover(FailoverConfig config);
 
 }  // namespace nines

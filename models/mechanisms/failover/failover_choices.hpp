@@ -169,6 +169,9 @@ class FailoverChoices : protected FailoverQueries {
   }
   /// True if a standby that could succeed `active` can fence it with the levels tried so far. If
   /// there is no such standby, any peer counts.
+  /// If all levels fail, `active` keeps its role until a level recovers, a standby hears it again,
+  /// or an operator confirms that it is off, `manual_failover` after the detection. The `failover`
+  /// time follows that confirmation.
   bool can_be_fenced(const StateView& state, const Member& active) const {
     const Size level_count =
         std::min(static_cast<Size>(state.variable(active.fence_devices.levels_tried)),
@@ -190,6 +193,7 @@ class FailoverChoices : protected FailoverQueries {
     return failover_state_of(state, member) == kStandby && is_usable(state, member) &&
            !hears_heartbeats(state, member, active);
   }
+  /// If only the standby can fence, it wins the partition. If neither side can, nothing changes.
   bool can_fence_partitioned_standbys(const StateView& state, const Member& active) const {
     return std::ranges::all_of(config_.members, [&](const Member& member) {
       return !is_partitioned_standby(state, member, active) ||

@@ -38,6 +38,9 @@ class FailoverQueries {
   /// How a member becomes active: it fills a vacancy, or the active member hands over to it.
   enum class ActivationReason : unsigned char { vacancy, handover };
   /// True if `m` could become active now, automatically or through an operator.
+  /// A switchover counts as an operator's action, even after a spot notice: it may choose a
+  /// `manual` member, without the `manual_failover` time. A failback to one needs `failback:
+  /// manual`.
   bool can_become_active(const StateView& state, const Member& m,
                          ActivationReason transfer = ActivationReason::vacancy) const {
     if (!is_ready(state, m, transfer)) return false;
@@ -94,6 +97,9 @@ class FailoverQueries {
 
   // ---- Promotion rules ----
 
+  /// True if `m` can use all of `failover_depends_on`, which is checked when a failover starts. It
+  /// must reach those that have a link, and a serving member of each group. Switchovers and
+  /// failbacks wait for this too.
   bool reaches_dependencies(const StateView& state, const Member& m) const {
     return m.reaches_dependencies == kNone<SignalId> || state.value(m.reaches_dependencies);
   }
@@ -104,6 +110,8 @@ class FailoverQueries {
     });
   }
   /// Returns how the standby `m` may fill a vacant role at present. Needs `has_promotion_rules`.
+  /// An operator promotes a `manual` replica even if it is missing writes. A `stale_promotion`
+  /// other than `connected` still applies, and the manual failover starts once it allows that.
   Promotion promotion_of(const StateView& state, const Member& m) const {
     if (state.variable(m.held_role_last) != 0) return Promotion::automatic;  // it only resumes
     // If only excluded members have the data, one of them must lead, or no member could resync.
@@ -140,6 +148,8 @@ class FailoverQueries {
     return config_.has_script_weight && m.symptom_classifier.classify(state, is_usable(state, m)) ==
                                             ObservedSymptom::vrrp_script_failed;
   }
+  /// Of equal VRRP priorities, the first listed wins an election, but neither preempts the other.
+  /// An untracked failure leaves the priority unchanged, so a master may serve nothing.
   double priority_of(const StateView& state, const Member& m) const {
     return has_weighted_script_failed(state, m) ? m.priority_after_script_failure : m.priority;
   }
@@ -165,6 +175,8 @@ class FailoverQueries {
 
   /// True if `m` has a majority of the votes. A member that follows another leader does not vote
   /// for `m`, except in a handover.
+  /// Without a majority, it stops serving one heartbeat interval before peers could declare it
+  /// dead.
   bool has_quorum(const StateView& state, const Member& m,
                   ActivationReason transfer = ActivationReason::vacancy) const {
     if (config_.shard_primaries_vote) return state.value(m.reaches_shard_majority);

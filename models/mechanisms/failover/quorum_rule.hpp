@@ -33,6 +33,7 @@ struct QuorumRule {
   int votes_of(VoterSet voters) const;
   bool has_majority(VoterSet present, VoterSet view) const;
   /// Splits `running` into sets whose voters reach each other, directly or through other voters.
+  /// A witness that relays nothing sides with the largest partition that reaches it.
   Partitions find_partitions(VoterSet running, const Neighbours& neighbours, VoterSet view) const;
 };
 

@@ -15,6 +15,7 @@ Parameter human_error_key();
 std::string human_error_mode_name(const std::string& group);
 FailureSpec human_error_mode(const std::string& group, const HumanErrorSpec& spec);
 
+/// Recovering from a human error or a chaos experiment never causes another error.
 void compile_human_error(const CompiledGroup& group, const HumanErrorSpec& spec,
                          ModelBuilder& model);
 

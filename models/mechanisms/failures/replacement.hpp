@@ -19,6 +19,7 @@ FailureModeSpec make_replacement_outage_mode(const std::string& wear_out_mode_na
 
 /// Resets the age of `wear_out_mode` after each replacement. If `repair_resets_age`, a repair also
 /// restarts the time until the next replacement.
+/// Components of equal age are replaced simultaneously.
 void compile_age_replacement(const CompiledComponent& component, FailureModeId wear_out_mode,
                              FailureModeId replacement_mode, bool repair_resets_age,
                              ModelBuilder& model);

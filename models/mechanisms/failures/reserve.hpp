@@ -20,6 +20,8 @@ std::vector<Parameter> with_reserve_keys(std::vector<Parameter> keys);
 Parameter orderly_shutdown_key();
 
 /// One reserve. It is used while `dependencies_met` is false.
+/// A group has one for each shard or, if it reaches its dependencies over links, for each member.
+/// Only the reserve of a component or domain causes a restart.
 struct ReserveWiring {
   std::string name;        ///< unique, in the form "owner/…"
   std::string owner_name;  ///< shown in traces
@@ -33,6 +35,9 @@ struct ReserveWiring {
 };
 
 /// Adds the reaction that uses up and refills a reserve.
+/// A run starts with a full reserve, and an outage that lasts exactly as long has no effect.
+/// Without `recharge`, a random time is drawn for each outage. With it, `--memoryless` changes
+/// neither of the two times.
 void compile_reserve(const DependencySpec& spec, ReserveWiring wiring, ModelBuilder& model);
 
 /// Adds the state variable for `ReserveWiring::is_left`.

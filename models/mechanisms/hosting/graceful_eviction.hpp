@@ -10,6 +10,7 @@ namespace nines {
 
 /// The scheduler sets kHandingOver, and evicts the component at kReadyToStop. From kHandingOver
 /// until it runs again, the component counts as leaving.
+/// It is then unavailable for its disruption budgets.
 enum EvictionStage : int { kNotEvicted, kHandingOver, kReadyToStop, kEvicted };
 
 /// Returns the component's `EvictionStage` variable. Call this before its groups are prepared.

@@ -43,6 +43,7 @@ struct PlacementRule {
 };
 
 /// The hosts and guests (hosted components) of one cluster, each numbered in name order.
+/// The order of declaration therefore has no effect. At the start, a tie goes to the first host.
 struct PlacementProblem {
   struct Guest {
     std::vector<std::size_t> hosts = {};            ///< in the order of the key `hosts`
@@ -93,6 +94,8 @@ class Placement {
   /// Puts `guest` on `host`, which may be kUnplaced.
   void move(std::size_t guest, std::size_t host);
   /// Takes the room that `guest` requests on `host`, without moving the guest there.
+  /// From the failure of its host until its eviction, this keeps lower priorities out of that room.
+  /// A guest with `preempt` holds none.
   void hold_room(std::size_t guest, std::size_t host);
 
   bool has_room(std::size_t guest, std::size_t host) const;
@@ -123,6 +126,8 @@ class Placement {
   /// components on the host.
   using Score = std::tuple<bool, int, int, int, double>;
 
+  /// Absent hosts never take part in the smallest count of `spread`. Failed and draining hosts do,
+  /// unless `counts_down_hosts` is false.
   PeerCountsByRule count_peers(std::size_t guest) const;
   const PlacementRule* violated_rule(std::size_t guest, std::size_t host,
                                      const PeerCountsByRule& counts) const;

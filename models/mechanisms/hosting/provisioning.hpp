@@ -17,6 +17,8 @@ Parameter provisioning_key();
 void prepare_provisioned_host(CompiledComponent& host, bool initially_present, ModelBuilder& model);
 
 /// Adds the autoscaler of the hosts in `group`, which all belong to `cluster`.
+/// It adds the first host in `members` that allows a waiting guest, and none for a guest on a
+/// cut-off host. It removes a host only if the placement rules allow all its guests elsewhere.
 void compile_provisioning(CompiledGroup& group, const ProvisioningSpec& spec,
                           const std::shared_ptr<const HostCluster>& cluster, ModelBuilder& model);
 

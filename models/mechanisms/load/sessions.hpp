@@ -30,6 +30,8 @@ struct SessionsWiring {
 
 /// Adds the reaction that counts lost sessions. The sessions on a member, group or store are a
 /// continuous count that tends to its share at rate 1 / `mean_session_length_s` (Little's law).
+/// `workload.sessions` is the total at 100 % load. A sticky session is also lost when its member is
+/// marked down, and a session in a store only when all members of the store fail.
 SessionMeasures compile_sessions(const SessionsWiring& spec, ModelBuilder& model);
 
 }  // namespace nines

@@ -23,6 +23,11 @@ void prepare_request_rate_probe(CompiledComponent& component, ModelBuilder& mode
 /// A service reports only its total rate. To find one component's part, on any route and with any
 /// load balancing, a *probe* makes a small share of the component's responses fail, reads the drop
 /// in each service's served rate, and is switched off again before any time passes.
+/// Each stop fails r * E[min(U, max(0, D - g))] requests, where r is the member's rate, D the
+/// request duration, g `grace` minus `clients_follow`, and U the time between two stops. Tasks and
+/// tiers count separately, up to the offered requests. The requests are not retried, and affect
+/// neither downtime, response times nor the length of the drain. A host's rate is that of its
+/// guests, even if a budget delays their eviction.
 class InFlightRequests {
  public:
   struct Probe {

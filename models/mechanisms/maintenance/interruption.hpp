@@ -20,6 +20,8 @@ struct InterruptionConfig {
   TimerId end_of_instant_timer{};
 };
 
+/// A member without guests or a role serves until `grace` before the deadline. Its replacement gets
+/// requests once health checks pass or, if ready before the deadline, when the drain ends.
 std::unique_ptr<const Reaction> make_interruption(InterruptionConfig config);
 
 }  // namespace nines

@@ -72,6 +72,10 @@ struct RollingUpdateConfig {
   };
 
   /// What happens to a drain that is still blocked at its deadline.
+  /// The deadline counts from the start of each drain, and does not limit the wait for healthy
+  /// members before it. `force` stops even an active member without a standby, and its guests skip
+  /// `evicted_after`. `abort` completes a switchover that is under way, and the member goes first
+  /// in the next round.
   enum class AtDeadline : unsigned char { force, abort };
 
   std::vector<Member> members;

@@ -16,6 +16,7 @@ namespace nines {
 std::shared_ptr<const MapSchema> alert_schema();
 
 /// Returns the time from the first evaluation at which the alert's rule holds until it fires.
+/// This is `for`, rounded up to a whole number of evaluations.
 double alert_pending_duration_s(const AlertSpec& alert);
 /// Returns true if a sample expires before the next scrape, which resets a pending alert.
 bool sample_expires_before_next_scrape(const AlertSpec& alert);

@@ -80,6 +80,7 @@ class RandomOrderCrew final : public Reaction {
 };
 
 /// A crew that shares its capacity equally among all open repairs (processor sharing).
+/// Each of n repairs runs at min(1, size / n) times its normal speed.
 class ProcessorSharingCrew final : public Reaction {
  public:
   ProcessorSharingCrew(std::vector<RepairJob> jobs, VariableId failed_count, int crew_size)

@@ -81,6 +81,7 @@ struct QueueingCrewConfig {
   DistributionId diagnosis_time = kNone<DistributionId>;
 };
 
+/// Pages are never cancelled, so an operator may respond after the problem is solved.
 std::unique_ptr<const Reaction> make_queueing_crew(QueueingCrewConfig config);
 
 }  // namespace nines

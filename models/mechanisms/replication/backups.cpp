@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/write_rate.hpp"
 
@@ -33,7 +34,7 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
     return Restore{add_counter(counter_name), model.add_distribution(*time), time.crew};
   };
   std::vector<CompiledBackup> declared = group.backups;
-  std::ranges::stable_sort(declared, {}, [](const auto& b) { return b.spec.restore->mean(); });
+  sort_stably(declared, {}, [](const auto& b) { return b.spec.restore->mean(); });
   for (const CompiledBackup& source : declared) {
     const std::string& name = source.spec.name.name;
     const std::string suffix = name.empty() ? "" : " " + name;

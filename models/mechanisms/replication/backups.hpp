@@ -101,6 +101,8 @@ class Backups {
   static bool can_be_taken(const StateView& state, const Backup& backup, Source source);
   static bool try_skip(ReactionContext& context, const Backup& backup, Source source);
   bool any_exists(const StateView& state) const;
+  /// Returns the restore of the surviving backup that lacks the fewest writes, the quickest in a
+  /// tie. If that backup is destroyed meanwhile, the restore begins again with the next.
   const Restore& best_restore(ReactionContext& context) const;
   template <class Visit>
   void for_each_restore(const Visit& visit) const;

@@ -131,6 +131,7 @@ class DurabilityTracker final : public Reaction {
 
   /// A member's unsent writes were counted for all that received its writes. Takes them back from
   /// those that it can no longer send them to, except for the write quorum that stored them.
+  /// That quorum is the member and the next ones in the list.
   void strand_unsent_writes(ReactionContext& context) const {
     for (std::size_t m = 0; m < member_count(); ++m) {
       const Member& sender = config_.members[m];

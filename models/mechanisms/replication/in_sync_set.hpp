@@ -7,6 +7,9 @@ namespace nines {
 
 /// Part of the replication reaction. A replica in the set has every acknowledged write, so writes
 /// stop from the moment it is lost until the primary drops it. It rejoins once it has caught up.
+/// Reads continue meanwhile. Each shard has its own set, which replicas in other modes never join.
+/// A write's response time includes the round trip to the farthest reachable replica or, with
+/// `acknowledged_by: n`, to the nth nearest, whichever replicas are in the set.
 class InSyncSet : private ReplicationQueries {
  public:
   explicit InSyncSet(const ReplicationConfig& config) : ReplicationQueries(config) {}
@@ -30,6 +33,8 @@ class InSyncSet : private ReplicationQueries {
   void cancel_drop_timers(ReactionContext& c, Size m) const;
   void leave(ReactionContext& c, Size m) const;
   void update_member(ReactionContext& c, Size m, bool may_drop) const;
+  /// Each lost replica has its own timers, which also run during a failover. `max_lag` caps the
+  /// wait, and is the only timeout for a replica that hangs or that clients still reach.
   void update_drop_timers(ReactionContext& c, Size m) const;
   void add_caught_up_replicas(ReactionContext& c) const;
   void update_write_conditions(ReactionContext& c) const;

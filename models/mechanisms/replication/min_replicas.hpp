@@ -20,6 +20,7 @@ struct MinReplicasConfig {
 
 /// Returns the reaction for Redis's `min-replicas-to-write` and `min-replicas-max-lag`. The primary
 /// waits for no replica, but rejects writes after `max_replica_lag` without enough of them.
+/// Any connected replica counts, whether or not it is in sync.
 std::unique_ptr<const Reaction> make_min_replicas_to_write(MinReplicasConfig config);
 
 }  // namespace nines

@@ -43,6 +43,8 @@ struct QuorumCatchUpConfig {
 /// The log advances only while the group takes writes. A member catches up from the leader or,
 /// while there is none, from any current member. A member that is behind and has no such source
 /// may be elected, which is possible only if the write quorum is below a majority.
+/// An interrupted transfer starts over. A full copy first discards the member's data, so that it
+/// can no longer be elected.
 void add_quorum_catch_up_reaction(const CompiledGroup& group, QuorumCatchUpConfig config,
                                   ModelBuilder& model);
 

@@ -183,6 +183,9 @@ struct ReplicationConfig {
 /// An acknowledged write is lost when a replica is promoted without it: the write was unsent or in
 /// flight, or the replica was disconnected. Until a promotion the primary may return with the
 /// write, so it does not count as lost.
+/// A member without data votes but serves nothing, and never becomes the primary once its failure
+/// is detected. Replicas that follow an empty primary lose their data even while they are down.
+/// Once the group knows that the newest writes are gone, it promotes a stale replica.
 std::unique_ptr<const Reaction> make_replication(ReplicationConfig config);
 
 /// Returns the YAML keys of a replication stream, such as `mode`, `lag` and `bandwidth`.

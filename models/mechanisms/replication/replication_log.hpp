@@ -7,6 +7,10 @@ namespace nines {
 
 /// Part of the replication reaction. Tracks which replicas have missed more writes than the log
 /// holds. They need a full resync or, if the log must keep their writes, block new ones.
+/// The missed time runs while the primary accepts writes at any rate, and pauses during a catch-up.
+/// A replica keeps its old data until its resync begins, which succeeds however long it takes. A
+/// primary with a full log does not count as failed, and its successor keeps the log for the same
+/// replicas and for the former primary.
 class ReplicationLog : private ReplicationQueries {
  public:
   explicit ReplicationLog(const ReplicationConfig& config) : ReplicationQueries(config) {}

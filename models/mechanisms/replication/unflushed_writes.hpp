@@ -8,6 +8,8 @@ namespace nines {
 /// Part of the replication reaction. A crash adds a member's unflushed writes to its backlog. A
 /// replica fetches them again, unless it is promoted first. A primary that keeps its role has lost
 /// them, and its replicas follow it.
+/// They need no resync for that. The group does not know that a crashed replica lacks writes. With
+/// an in-sync set, writes are lost only if every replica in the set has crashed too.
 class UnflushedWrites : private ReplicationQueries {
  public:
   explicit UnflushedWrites(const ReplicationConfig& config) : ReplicationQueries(config) {}

@@ -9,6 +9,8 @@
 namespace nines {
 namespace {
 
+// More shards or request classes than this share their service's branches: if several failures take
+// the service down, the same branches count the downtime of each affected shard or class.
 constexpr std::ptrdiff_t kMaxSubServicesWithOwnCauses = 32;
 
 }  // namespace

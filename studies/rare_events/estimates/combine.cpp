@@ -15,7 +15,8 @@
 namespace nines {
 namespace {
 
-// Thresholds for `upper_interval_growth_factor`. docs/methods/rare-event-sampling.md explains them.
+// Undersampled causes widen an interval, or add a warning to plain runs, only if its upper half
+// would grow by these factors.
 constexpr double kMinIntervalGrowthToWiden = 1.15;
 constexpr double kMinIntervalGrowthToWarn = 1.5;
 constexpr std::size_t kMaxWarningsPerMetric = 2;

@@ -9,7 +9,7 @@
 namespace nines {
 namespace {
 
-// docs/methods/rare-event-sampling.md explains these constants.
+// A cause is unseen below the first number of expected events, and well sampled from the second.
 constexpr double kMaxExpectedEventsIfUnseen = 2.0;  // in all plain runs together
 constexpr double kMinEventsForReliableMean = 30.0;
 // Chance of a false disagreement warning, for all causes together.

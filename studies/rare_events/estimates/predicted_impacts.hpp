@@ -1,6 +1,11 @@
 // Predicts the rate and size of the events that a few runs of a large model may have missed: each
 // failure mode from its trial in single_failures.hpp, and each cut set from its probability. If the
 // result is small beside what the runs saw, it widens their intervals and nothing is forced.
+//
+// A cut set counts as a full outage until its first repair. The largest events, up to an expected
+// two in all runs together, raise the upper confidence limit, and the next 28 add to its variance.
+// If no run had an outage, the limit also allows for outages as long as the slowest recovery from a
+// single failure.
 #pragma once
 
 #include <vector>

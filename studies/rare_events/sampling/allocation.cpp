@@ -10,10 +10,10 @@
 namespace nines {
 namespace {
 
-// docs/methods/rare-event-sampling.md explains these constants.
 constexpr double kMinRelativeBranchCount = 0.02;  // relative to the top impairment type
 // Limit on the mean branches at one impairment or random draw.
 constexpr double kMaxBranchesPerSplit = 50.0;
+// Coverage is the check for rare causes: it forces every source, whatever the pilot found.
 constexpr double kMaxCoverageBranchesPerImpairment = 2.0;
 // Limits on the CPU time of branches relative to other work. The pilot runs are too short to
 // justify a more extreme allocation.
@@ -25,6 +25,7 @@ constexpr double kSlowRunBranchCpuRatio = 0.5;
 constexpr double kCoverageBranchCpuRatio = 0.5;
 // Branches for a cause that is blamed for later failures = this * the share of time that it lasts.
 constexpr double kBranchesPerBlamedTimeShare = 100.0;
+// The lowest factor on the priority of an impact that the trunks already observe.
 constexpr double kMinImpactPriorityFactor = 0.1;
 // Branches that a class of similar random sources needs to count as covered by sampling.
 constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
@@ -32,6 +33,7 @@ constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
 constexpr double kMinCoverageBranchesPerSimilarityClass = 30.0;
 constexpr double kMinCoverageBranchesPerSource = 3.0;
 constexpr double kCoverageCpuBudget_us = 1e5;
+// A stock of spares is covered by branches at this many of its orders.
 constexpr double kCoverageOrdersPerStock = 2000.0;
 constexpr double kCoverageBranchesPerOrder = 8.0;
 constexpr double kStockCpuBudget_us = 5e5;  // for the trunks, and again for the branches
@@ -389,6 +391,7 @@ BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
   }
   cover_spare_stocks(allocation);
   // Frequent failures just before a scheduled disruption need many branches to keep weights small.
+  // The disruption gets two branches for each failure that is expected shortly before it.
   for (const std::uint32_t source : random_sources_.pre_disruption_failure_sources()) {
     double& count = branches[impairment_type_count_ + source];
     count = std::max(

@@ -7,8 +7,7 @@
 namespace nines {
 namespace {
 
-// Probabilities of drawing from each biased proposal distribution; see
-// docs/methods/rare-event-sampling.md.
+// Probabilities of drawing from each biased proposal distribution: e in biased_draws.hpp.
 constexpr double kLongRepairProbability = 0.85;
 // For the repair of the failure that completes a cut set.
 constexpr double kLongLastRepairProbability = 0.5;
@@ -21,6 +20,7 @@ constexpr double kLongResupplyProbability = 0.6;
 constexpr double kUnlikelyOutcomeProbability = 0.3;
 constexpr double kHeavyTailProposalProbability = 0.4;
 constexpr double kLightTailProposalProbability = 0.15;
+// Each biased draw multiplies the branch's weight, so these limits keep weights small.
 constexpr std::size_t kMaxBiasedDrawsPerBranch = 8;  // biased repair times do not count
 constexpr std::ptrdiff_t kMaxBiasedDrawsPerSource = 2;
 constexpr std::ptrdiff_t kMaxBiasedResupplyTimes = 4;

@@ -18,12 +18,14 @@ namespace nines {
 
 namespace {
 
-// docs/methods/rare-event-sampling.md explains these constants.
+// An arrival or outcome that occurs less often than this per run is rare.
 constexpr double kRareThresholdPerRun = 0.3;
 // A random source that occurs less often than this per block of runs is forced.
 constexpr double kMinNaturalEventsPerBlock = 8.0;
+// A block of a slow model ends early, so that the stopping rule is checked promptly.
 constexpr double kTrunkCpuBudgetPerBlock_us = 4e4;
 constexpr std::uint32_t kMinRunsPerBlock = 4;
+// Two pilot phases measure variance and CPU cost, to decide where branches are most useful.
 constexpr double kFirstPilotCpuBudget_us = 1e4;
 constexpr double kSecondPilotCpuBudget_us = 3e4;
 constexpr double kMaxPilotCpuPerThinning_us = 1e6;

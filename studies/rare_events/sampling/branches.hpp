@@ -27,6 +27,9 @@
 //  - Weights and counted impact are finite and not negative. An element has one cause at a time.
 //  - Every excursion that survives the roulette is followed once, before its run ends.
 //
+// The constants of rare-event sampling were tuned on bundled and generated topologies. Those for
+// forcing and allocation affect an estimate's variance, not its mean.
+//
 // [1] Nicola, Shahabuddin and Nakayama, "Techniques for fast simulation of models of highly
 //     dependable systems", IEEE Transactions on Reliability 50(3), 2001.
 // [2] Hesterberg, "Weighted average importance sampling and defensive mixture distributions",

@@ -10,6 +10,7 @@ namespace nines {
 namespace {
 
 constexpr double kUnboundedWindow_s = 1e9;  // a window as long as a repair that never ends
+// More sets would slow down every forcing step.
 constexpr std::size_t kMaxFailureSets = 4'000;
 // Initial sampling priority of failed requests and losses; downtime has 1.
 constexpr double kNonDowntimePriority = 0.5;

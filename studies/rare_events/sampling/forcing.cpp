@@ -17,6 +17,7 @@ constexpr double kAnyModeFallbackShare = 0.1;
 // A delay that takes less than this fraction of a forcing window counts as short.
 constexpr double kShortWindowFraction = 0.2;
 // Share of the forced failures that is timed to occur during a short detection or failover.
+// A failure at that time can lose data.
 constexpr double kShareForcedDuringFailover = 0.25;
 // The probability of forcing nothing is at least this times the expected number of failures.
 constexpr double kUnforcedProbabilityPerExpectedFailure = 3.0;
@@ -26,6 +27,7 @@ constexpr double kUnforcedProbabilityIfWindowGuessed = 0.4;
 // High, because a dormant standby gets another forcing step once it is activated.
 constexpr double kUnforcedProbabilityIfDormant = 0.8;
 // Share of picks for a cut set's last failure that are weighted by failure rate, not by downtime.
+// Without them, short outages would hardly be sampled.
 constexpr double kSharePickedByFailureRate = 0.25;
 // A later failure gets a forcing step if its expected impact is this share of the first step's.
 constexpr double kMinImpactRatioToForceAgain = 0.05;

@@ -13,6 +13,7 @@ namespace nines {
 namespace {
 
 // Rare failures are forced this many times as often during a `boosts_failure_forcing` impairment.
+// They can do more damage then, as an attack does while the backups are broken.
 constexpr std::uint64_t kForcingRateBoostFactor = 8;
 
 /// Returns the rate at which a pending event fires at `t_s`, given that it has not fired before.

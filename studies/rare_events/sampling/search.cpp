@@ -22,6 +22,7 @@ constexpr std::size_t kTargetLossesPerRound = 30;
 constexpr std::size_t kTargetHitsPerSet = 4;
 // Each search round divides the times to failure by this.
 constexpr double kFailureRateFactorPerRound = 3.0;
+// Limit on the orders of failures that are tested for data loss.
 constexpr std::size_t kMaxFailurePermutations = 2'000;
 constexpr int kMaxSearchRounds = 14;
 constexpr std::uint64_t kMaxSearches = 5;

@@ -278,7 +278,7 @@ Json with_per_run_properties(const Json& properties) {
     if (!run_key) continue;
     Json& per_run = result[*run_key] = schema;
     per_run["description"] =
-        "The same measure per run. Present if the topology has one-off events or growth, so that "
+        "The same measure per run. Present if the topology has one-off events, so that "
         "one year is not like the next";
   }
   return result;

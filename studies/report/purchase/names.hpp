@@ -19,12 +19,14 @@ std::string level_text(const Localiser& i18n, const FactorSetting& setting);
 
 /// Describes the level of one factor: "29 hosts", "storage (SAN)", "keep the servers", "without
 /// cache". `all` holds the levels of all factors of the design.
+/// A level with a title is described by that title alone.
 std::string setting_text(const Localiser& i18n, const FactorSetting& setting,
                          const std::vector<FactorSetting>& all);
 /// Returns the shortest text that a reader understands in a chart: "29 hosts", "SAN".
 std::string short_setting_text(const Localiser& i18n, const FactorSetting& setting,
                                const std::vector<FactorSetting>& all);
 /// True if the level is an action, such as `keep` or `replace`, and so needs no verb before it.
+/// The other actions are `upgrade`, `renew`, `extend`, `buy`, `rent` and `lease`.
 bool is_action(const FactorSetting& setting);
 
 /// Names a model input: "time to failure of mains (outage)". `topologies` supply the titles.

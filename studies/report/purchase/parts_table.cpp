@@ -10,6 +10,7 @@
 namespace nines::report::purchase {
 namespace {
 
+/// A longer list continues in the appendix.
 constexpr std::size_t kMaxPartsOnFirstPage = 6;
 constexpr std::size_t kMaxPartsInAppendix = 100;
 

@@ -91,6 +91,7 @@ class PurchaseReportFormatter {
   std::string measure_value_text(const std::string& key, double value, double half_width) const;
 
   /// Names a design by its factor levels: "29 hosts", "generator (22 kW), second line (LTE)".
+  /// If all other factors are `none`, the name is "generator alone"; if all are, "none of them".
   std::string design_name(const CandidateDesign& design) const;
   /// Names a design by how it differs from the best design: "the same with 1 balancer". Falls back
   /// to `design_name` if there are fewer than three factors, or if all or none of them differ.

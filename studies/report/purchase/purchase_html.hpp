@@ -1,4 +1,4 @@
-// The purchase report: one page for the person who approves the purchase, and two of evidence.
+// The purchase report: one page for the person who approves the purchase, then the evidence.
 // Start at `purchase_html`, which lays out the sections declared in sections.hpp.
 #pragma once
 

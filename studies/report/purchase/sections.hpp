@@ -32,6 +32,9 @@ struct PurchaseConclusion {
   std::vector<std::string> sentences;
   std::string key_figures_html = {};
 };
+/// The headline names the chosen design, or says that none qualifies or that none is decided yet. A
+/// single design meets or misses its objectives, or is "Close to the limit" if the allowed downtime
+/// lies within its confidence interval.
 PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p);
 /// Returns the headline, the lead paragraph, and the key figures or the undecided designs.
 PageBlock conclusion_block(const PurchaseReportFormatter& p);

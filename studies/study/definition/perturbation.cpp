@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <regex>
 
 #include <fmt/format.h>
 
 #include "studies/uncertainty/perturbed_inputs.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/regex.hpp"
 #include "topologies/language/standard_spellings.hpp"
 
 namespace nines {
@@ -41,7 +41,8 @@ std::string path_with_range_wildcard(const std::string& path) {
 }
 
 std::string scale_durations(const std::string& text, double multiplier) {
-  static const std::regex duration_pattern("(^|[ =(])([0-9.]+(e[-+]?[0-9]+)? ?[a-zµ]+)(?=$|[ )])");
+  static const std::regex duration_pattern =
+      make_regex("(^|[ =(])([0-9.]+(e[-+]?[0-9]+)? ?[a-zµ]+)(?=$|[ )])");
   std::string out;
   std::size_t copied = 0;
   for (std::sregex_iterator it(text.begin(), text.end(), duration_pattern), end; it != end; ++it) {
@@ -54,8 +55,17 @@ std::string scale_durations(const std::string& text, double multiplier) {
 }
 
 std::string path_of_series(const std::string& path) {
-  static const std::regex kNumbered(R"(^(components\.[^.\[]*-)([0-9]+|\[[^\]]*\])\.)");
+  static const std::regex kNumbered = make_regex(R"(^(components\.[^.\[]*-)([0-9]+|\[[^\]]*\])\.)");
   return std::regex_replace(path, kNumbered, "$1*.");
+}
+
+std::string path_of_series(const std::string& path, const Topology& topology) {
+  std::string series = path_of_series(path);
+  if (series == path) return series;
+  const std::string unnumbered = std::string(series).erase(series.find("-*."), 2);
+  const auto& inputs = topology.resolved_document->inputs;
+  return std::ranges::count(inputs, unnumbered, &NumericModelInput::key_path) > 0 ? unnumbered
+                                                                                  : series;
 }
 
 const UncertaintyRange* find_uncertainty_range(const Topology& topology,
@@ -95,7 +105,7 @@ LoadResult apply_perturbation(LoadResult loaded, const InputPerturbation& pertur
   std::map<std::uint32_t, std::string> by_offset;
   for (const NumericModelInput& input : topology->resolved_document->inputs) {
     const std::string path =
-        perturbation.covers_series ? path_of_series(input.key_path) : input.key_path;
+        perturbation.covers_series ? path_of_series(input.key_path, *topology) : input.key_path;
     if (path_with_range_wildcard(path) != perturbation.input_path) continue;
     by_offset[input.span.begin] = by_path[input.key_path] =
         perturbed_input_text(*topology, input, perturbation.multiplier, perturbation.share_of_way);

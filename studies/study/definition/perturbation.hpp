@@ -17,6 +17,9 @@ struct InputPerturbation {
 /// Returns `path` with the number or range of its component replaced by "*", as in
 /// "components.web-*.capacity". Members that a search adds or splits off then share one input.
 std::string path_of_series(const std::string& path);
+/// The same, but if `topology` has the input for a component "db", that of its copy "db-2" joins
+/// it.
+std::string path_of_series(const std::string& path, const Topology& topology);
 
 /// Returns `path` with its first name range, such as "[1..4]", replaced by "*".
 std::string path_with_range_wildcard(const std::string& path);

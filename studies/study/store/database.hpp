@@ -94,7 +94,8 @@ class Database {
   /// Runs `work` in a transaction. A nested call joins the enclosing transaction.
   void in_transaction(const std::function<void()>& work) const;
   bool is_in_transaction() const;
-  /// Chooses the fastest journal mode that is safe on this file system.
+  /// Chooses the fastest journal mode that is safe on this file system: a write-ahead log with
+  /// `synchronous = NORMAL`, or else a rollback journal with `synchronous = FULL`.
   void choose_journal_mode() const;
 
  private:

@@ -77,10 +77,11 @@ using BlockFilter = std::function<bool(const StoredBlockMetadata&)>;
 
 /// A study and its results. A file also holds archives: results that were removed from the study,
 /// each with the study that it belonged to. `archive` returns one as a `Store` on the same
-/// connection. docs/reference/store.md describes the tables. All errors throw `StoreError`.
+/// connection. schema.cpp describes the tables. All errors throw `StoreError`.
 class Store {
  public:
   /// Creates a file that must not exist yet. It appears under its name only after `fill` has run.
+  /// Until then it is PATH.creating. The file system need not support hard links.
   static Store create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                       const std::function<void(Store&)>& fill = {});
   enum class Access : unsigned char { read, write };
@@ -120,6 +121,8 @@ class Store {
   /// Returns what `finish_design` stored. A number that was not finite is read as infinity.
   std::vector<NamedEstimate> saved_estimates(std::uint32_t design) const;
   /// Records that this build reproduces a design's blocks, and marks the design as not finished.
+  /// The replay compares all bytes but the event count. Under MPI, rank 0 does it alone. Unlike a
+  /// study, a plan also replays the designs that this build finished.
   void mark_design_verified_and_unfinished(std::uint32_t design);
   /// Calls `callback` with each encoded set of response-time distributions that a design uses.
   void for_each_response_time_distribution(

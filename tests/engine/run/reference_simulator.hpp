@@ -1,6 +1,7 @@
 // A deliberately slow and simple simulator, which the fast one must match event for event. It uses
 // a `std::priority_queue`, draws one random number at a time, and recomputes every gate from its
-// definition after each change.
+// definition after each change. The two share the reactions, and the arithmetic of timers and
+// fluids.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,6 @@
 // Tests that no GUI text is clipped or overlaps, and checks measure labels and report colours.
+// `gui.Rendering` paints every screen in English and Korean, at 100 and 200 % text size.
+// `nines_screenshots DIR` saves the screens.
 #include <QAbstractScrollArea>
 #include <QPaintEngine>
 #include <QScrollBar>

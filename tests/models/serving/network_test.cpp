@@ -6,6 +6,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "engine/run/simulator.hpp"
 #include "tests/models/campaigns.hpp"

@@ -5,6 +5,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/combine.hpp"

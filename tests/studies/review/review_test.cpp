@@ -240,7 +240,7 @@ TEST(Review, CreditsAChangeToTheEntryThatStillNeedsItAfterTheBetterOne) {
   };
   imported.topology_yaml = imported.topology_yaml_with({});
   const Review review = review_configuration(imported);
-  const ReviewedChange& both = change_named(review, "both");
+  const ReviewedChange both = change_named(review, "both");
   EXPECT_EQ(both.verdict, ChangeVerdict::advised);
   EXPECT_EQ(review.entries[both.main_entry].name, "admin");
 }

@@ -107,6 +107,19 @@ class Plan(CommandTest):
         self.assertEqual(result["designs"][result["chosen"] - 1]["lifetime_costs"]["buy"], 10000)
         self.assertIn("# bought last year", (self.folder / "shop-chosen.yaml").read_text())
 
+    def test_a_copy_of_an_owned_server_shares_its_inputs_in_the_report(self):
+        self.plan("""nines: 1
+components:
+  users: {kind: client}
+  web: {kind: node, cost: {buy: 900 USD, owned: 1}, failures: {crash: {mttf: 1y, mttr: 20h}}}
+groups: {site: {policy: active_active, members: web, detection: perfect}}
+services: {shop: {from: users, through: site}}
+objectives: {availability: 99.99 %}
+""", "--report", "report.html")
+        report = (self.folder / "report.html").read_text()
+        self.assertEqual(report.count("Time to failure of web"), 1)
+        self.assertRegex(report, r"Choose:? 2\s")
+
     def test_threads_change_nothing_and_no_file_is_overwritten(self):
         (self.folder / "shop-chosen.yaml").write_text("mine")
         self.assertEqual(self.plan(RACKS, "--threads=1"), self.plan(RACKS, "--threads=7"))

@@ -10,6 +10,7 @@
 #include <sqlite3.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include "engine/base/lists.hpp"

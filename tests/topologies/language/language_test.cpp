@@ -460,42 +460,5 @@ TEST(Docs, ExampleErrorMatchesTheRealMessage) {
   EXPECT_NE(all.find(message), std::string::npos) << message;
 }
 
-/// To regenerate the page: NINES_ACCEPT=1 topologies_tests --gtest_filter=Docs.*
-TEST(Docs, LibraryPageIsUpToDate) {
-  std::string list = R"(# Example library
-
-These topologies come with nines. `nines run NAME` simulates one, `nines init NAME` copies it for
-editing, and `nines list WORD` searches them. Each file starts with a comment that explains the
-example. Most of their failure and repair times are assumptions, not measurements. `nines sources
-NAME` shows which values have a published source. The files are in `topologies/library`, or under
-`PREFIX/share/nines` after installation.
-)";
-  std::map<std::string, std::string> rows_by_topic;
-  for (const std::string& name : library_topology_names()) {
-    const LibraryEntry entry = read_library_entry(name);
-    rows_by_topic[entry.topic] += "| `" + name + "` | " + entry.title + " |\n";
-  }
-  for (const auto& [topic, rows] : rows_by_topic)
-    list += fmt::format("\n## {}\n\n| Name | What it models |\n|---|---|\n{}", topic, rows);
-  for (const auto& [heading, folder] :
-       {std::pair("Studies, for `nines study run NAME` and `nines plan NAME`", "studies/library"),
-        {"Lessons, on the start page of the GUI", "studies/lessons/en"}}) {
-    list += fmt::format("\n## {}\n\n", heading);
-    std::vector<std::string> names = list_yaml_file_stems(test::source_path(folder));
-    std::ranges::stable_sort(
-        names, {}, [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
-    for (const std::string& name : names) {
-      const std::string text = test::file_contents(find_yaml_file(test::source_path(folder), name));
-      const std::size_t title = text.find("\ntitle: ") + std::string_view("\ntitle: ").size();
-      std::string line = text.substr(title, text.find('\n', title) - title);
-      std::erase(line, '"');
-      list += fmt::format("- `{}`: {}\n", name, line);
-    }
-  }
-  const fs::path page = test::source_path("docs/reference/library.md");
-  if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(page) << list;
-  EXPECT_EQ(test::file_contents(page), list);
-}
-
 }  // namespace
 }  // namespace nines::language_test

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <functional>
-#include <regex>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "engine/base/lists.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -75,7 +75,7 @@ struct WrappedValue {
 
 /// Returns true if reformatting `text` would lose a comment, an anchor or an alias.
 bool has_comment_anchor_or_alias(std::string_view text) {
-  static const std::regex kPattern(R"([\s,\[{][#&*])");
+  static const std::regex kPattern = make_regex(R"([\s,\[{][#&*])");
   return std::regex_search(text.begin(), text.end(), kPattern);
 }
 

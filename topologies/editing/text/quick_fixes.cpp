@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <functional>
-#include <regex>
 #include <string_view>
 
 #include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/language/regex.hpp"
 
 namespace nines {
 namespace {
@@ -79,10 +79,10 @@ void add_group_fixes(FixCandidates& candidates, const Topology& topology, const 
 /// Derives fixes from hints: "did you mean 'web'?", "write 4h or 90d", "write drains: 100/s".
 void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& path,
                                     const Diagnostic& problem) {
-  static const std::regex kSuggestionPattern("^did you mean '([^']+)'");
-  static const std::regex kKeyValuePattern(
+  static const std::regex kSuggestionPattern = make_regex("^did you mean '([^']+)'");
+  static const std::regex kKeyValuePattern = make_regex(
       "^write ([\\w.-]+): (.+?)(?:, or .*|; .*|, as .*| in (\\w+)(?: '(.+)')?| in .*)?$");
-  static const std::regex kValuePattern("^write (.+?)(?:, .*| or .*)?$");
+  static const std::regex kValuePattern = make_regex("^write (.+?)(?:, .*| or .*)?$");
   const std::string hint = problem.hint.english();
   std::smatch match;
   if (std::regex_search(hint, match, kKeyValuePattern)) {
@@ -182,7 +182,7 @@ std::optional<QuickFix> fix_syntax_error(const LoadResult& loaded, const Diagnos
 
 /// Returns true if the hint lists examples that have nothing to do with what the user typed.
 bool hint_only_lists_examples(const LoadResult& loaded, const Diagnostic& problem) {
-  static const std::regex kExamples("^write [^:]* or [^:]*$");
+  static const std::regex kExamples = make_regex("^write [^:]* or [^:]*$");
   return std::regex_match(problem.hint.english(), kExamples) &&
          loaded.source.text_at(problem.span).find_first_of("0123456789") == std::string_view::npos;
 }

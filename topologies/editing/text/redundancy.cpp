@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <regex>
 #include <set>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/language/regex.hpp"
 #include "topologies/layout/rows.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structural_analysis.hpp"
@@ -25,7 +25,7 @@ const TopologyComponent* component_called(const Topology& topology, const std::s
 
 /// A server has no kind that says it is a database, so go by its failure modes and its name.
 bool looks_like_database(const TopologyComponent& member, const std::string& group) {
-  static const std::regex kName(
+  static const std::regex kName = make_regex(
       "(^|[^a-z])(db|database|pg|postgres(ql)?|(my|ms)?sql|mariadb|mongo(db)?|oracle)($|[^a-z])",
       std::regex::icase);
   return std::regex_search(member.name, kName) || std::regex_search(group, kName) ||

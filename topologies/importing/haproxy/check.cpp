@@ -1,11 +1,11 @@
 #include "topologies/importing/haproxy/check.hpp"
+#include "topologies/language/regex.hpp"
 
 #include <algorithm>
 #include <array>
 #include <functional>
 #include <initializer_list>
 #include <map>
-#include <regex>
 #include <set>
 #include <string_view>
 
@@ -53,7 +53,7 @@ bool matches_status(const std::string& pattern, int code) {
   const bool is_list = pattern.find_first_not_of("0123456789,-") == std::string::npos;
   if (!is_list) {
     try {
-      return std::regex_search(text, std::regex(pattern));
+      return std::regex_search(text, make_regex(pattern));
     } catch (const std::regex_error&) {
       return code < 400;  // a regex that only HAProxy may parse: pass 2xx and 3xx
     }

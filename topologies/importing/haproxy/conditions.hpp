@@ -1,4 +1,6 @@
 // Evaluates the conditional blocks of a haproxy.cfg: `.if feature(OPENSSL) && !defined(TEST)`.
+//
+// Assumes a recent standard build of HAProxy, with no custom environment variables set.
 #pragma once
 
 #include "engine/base/message.hpp"

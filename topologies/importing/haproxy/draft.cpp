@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/common/data_stores.hpp"
 #include "topologies/importing/haproxy/backend.hpp"
 #include "topologies/importing/haproxy/machines.hpp"
@@ -197,7 +198,7 @@ class HaproxyDraftBuilder {
         if (!name.empty()) members.push_back({&server, name});
       }
     }
-    std::stable_partition(members.begin(), members.end(), [](const ServerWithTopologyName& member) {
+    partition_stably(members, [](const ServerWithTopologyName& member) {
       return !member.server->options.is_backup;
     });
     return members;

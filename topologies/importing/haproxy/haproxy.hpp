@@ -1,4 +1,9 @@
 // Converts a haproxy.cfg to a topology.
+//
+// Settings that HAProxy itself ignores are skipped: keywords in the wrong section, check rules
+// without their `option` line, cookies in TCP mode, and servers that get no requests. An assumption
+// or omission that affects the result gets a warning, which quotes the line unless it may hold a
+// password.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,10 @@
 // Generates the topology of a keepalived deployment.
+//
+// A tracked script becomes `tracks`, `script_interval`, `script_fall` and `script_weight`. So does
+// a tracked process, with detection after its `delay`. `nopreempt` on all hosts becomes `preempt:
+// false`. If addresses move independently, each host is a failure domain with a component for each
+// address. Servers are always machines of their own, with a warning if `unicast_src_ip` or
+// `unicast_peer` has their address.
 #pragma once
 
 #include <string>

@@ -1,4 +1,9 @@
 // Translates the `virtual_server` blocks of keepalived (Linux Virtual Server) to groups.
+//
+// `lvs_sched`, `quorum` and `sorry_server` become `balance`, `min_healthy` and `backup`. In a
+// check, `delay_loop` (default 60 s), `connect_timeout` (5 s) and `delay_before_retry` (1 s; HTTP:
+// 3 s) become `interval`, `timeout` and `fast_interval`, and `fall` is `retry` (1) plus 1. DNS and
+// script checks have other defaults. HTTP, SSL, SMTP, DNS and script checks are of layer 7.
 #pragma once
 
 #include <map>

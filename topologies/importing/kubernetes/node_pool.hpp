@@ -1,4 +1,7 @@
 // The nodes and zones that pods run on: those of a node list, or else assumed ones.
+//
+// Nodes fail like the part `cloud-instance` or `spot-instance`. A spare node is drained like any
+// other, so a pod may move twice in one upgrade.
 #pragma once
 
 #include <cstddef>

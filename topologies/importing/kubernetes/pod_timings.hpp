@@ -1,4 +1,7 @@
 // The start, restart and eviction times of a pod, from its probes and tolerations.
+//
+// The main container is the first that has a port or probe and is not a known sidecar. The slowest
+// container sets the start time.
 #pragma once
 
 #include <optional>

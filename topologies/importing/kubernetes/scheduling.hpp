@@ -1,5 +1,7 @@
 // Places the pods on nodes, as they are when a simulation starts. This finds the pods that stay
 // Pending, and the zone to which each persistent volume binds its pod.
+//
+// Listed Pods start on their `nodeName`. A DaemonSet has a pod on each node that admits it.
 #pragma once
 
 #include <cstddef>

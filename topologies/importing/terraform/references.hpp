@@ -5,6 +5,9 @@
 // through module variables and outputs. That section lists what an expression refers to, but has
 // neither the expression itself, nor local values, nor dynamic blocks. Some results are therefore
 // guesses.
+//
+// A guess takes the only block of the right type that the module can refer to. A link to a load
+// balancer that is guessed or missing gets a warning.
 #pragma once
 
 #include <cstddef>

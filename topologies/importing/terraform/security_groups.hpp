@@ -1,5 +1,8 @@
 // Reads the ingress rules of security groups. They are the only sign in a plan of which servers use
 // a database or another server.
+//
+// Rules for SSH, RDP and ICMP show no dependency. Nor do servers without a load balancer that have
+// "bastion", "jump" or the word "nat" in their address.
 #pragma once
 
 #include <map>

@@ -1,4 +1,9 @@
 // Finds the availability zones of resources, and chooses zones where the plan does not give them.
+//
+// Subnets of unknown zones each get another zone, up to three or as many as the file names. With
+// unknown subnets, an Auto Scaling group or ECS service gets two zones, and instances share one.
+// `--zones` replaces these counts. A database instance goes to the zone of its subnet group that
+// has the fewest of its instances.
 #pragma once
 
 #include <cstddef>

@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/ranges.h>
+
 #include "engine/run/signal_function_cache.hpp"
 #include "engine/run/simulator.hpp"
 #include "tests/models/generated/properties.hpp"

@@ -1,4 +1,10 @@
 // Finds the signs that a workload calls a Service: addresses in its pods, and NetworkPolicies.
+//
+// An address is NAME:PORT, a URL, an SRV name or NAME.NAMESPACE[.svc], in `env`, `args`, `command`,
+// `configMapKeyRef` or `envFrom`. It is uncertain in an init container, a mounted ConfigMap, or an
+// `envFrom` that several workloads share. An address of no Service is listed as not read, by its
+// host alone, or by its variable if the host could be a password. A Service without pods is listed
+// too, with a warning if a workload has its name.
 #pragma once
 
 #include <optional>

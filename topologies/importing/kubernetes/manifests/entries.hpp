@@ -1,4 +1,7 @@
 // Finds where requests come in: at `--entry`, at the routes and exposed Services, or by a guess.
+//
+// The guess skips load generators, bots, toolboxes, and a data store's arbiters, injectors and
+// operators.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,8 @@
 // Finds the objects in the files: unpacks lists, drops duplicates and fills in namespaces.
+//
+// An object without a namespace joins `default` if any object names that, or else the most common
+// namespace. Of two definitions of an object the last counts, with a warning if they differ. Jobs
+// and RBAC are skipped.
 #pragma once
 
 #include <deque>

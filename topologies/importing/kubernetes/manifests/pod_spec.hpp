@@ -1,4 +1,8 @@
 // Reads the spec of a pod: containers, probes, placement and volumes.
+//
+// A claim that is not in the files counts as a zonal volume, and is listed as not read. Data in a
+// `hostPath`, a local storage class or a local PersistentVolume gets a warning, unless the pod is
+// tied to one node: the pod moves as if its data followed.
 #pragma once
 
 #include <vector>

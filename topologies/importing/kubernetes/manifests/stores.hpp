@@ -1,5 +1,7 @@
 // Reads what the manifests say about data: the store that a workload runs, its settings, the
 // workloads that form one store, and the data and backups of objects that are not simulated.
+//
+// Replicas and arbiters in a StatefulSet of their own join the store with the most similar name.
 #pragma once
 
 #include <vector>

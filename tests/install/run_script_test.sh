@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# run.sh installs packages only where it must, and names conda where it cannot: run_script_test.sh
+# SOURCE. CMake and the package manager are stubs.
+set -euo pipefail
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cp -r "$1/scripts" "$work"
+cd "$work"
+mkdir -p bin build/run/studies
+for tool in awk bash cat dirname env grep mktemp nproc rm sed sleep tail; do
+  ln -s "$(command -v $tool)" bin
+done
+stub() { printf '#!/bin/sh\n%s\n' "$2" >"$1"; chmod +x "$1"; }
+
+# expect EXIT-CODE WORDS
+expect() {
+  local status=0
+  PATH=$work/bin scripts/run.sh checkout >log 2>&1 || status=$?
+  if [ $status -ne "$1" ] || ! grep -qF "$2" log; then
+    echo "expected exit code $1 and '$2', got $status: $(cat log)"
+    exit 1
+  fi
+}
+
+stub build/run/studies/nines 'echo "nines $*"'
+stub bin/cmake 'test -f installed || { echo "no fmt" >&2; exit 1; }'
+expect 4 'no fmt'
+expect 4 'environment.yml'
+
+stub bin/apt-get ': >installed'
+stub bin/dpkg-query ''
+stub bin/id 'echo 1000'
+expect 4 'no sudo'
+expect 4 'environment.yml'
+
+stub bin/id 'echo 0'
+expect 0 'Installing'
+
+stub bin/apt-get 'exit 100'
+expect 0 'nines run checkout'
