@@ -73,7 +73,8 @@ grep -q '^<svg ' "$home/spof.svg"
 chmod 1777 "$root/dev/shm"
 mkdir -p "$root/sys/class/net"  # MPICH looks for network devices
 for family in openmpi mpich; do
-  bare PRTE_MCA_rmaps_default_mapping_policy=:oversubscribe timeout 300 "mpirun.$family" -n 3 \
+  bare OMPI_MCA_btl=self,sm PRTE_MCA_rmaps_default_mapping_policy=:oversubscribe \
+    timeout 300 "mpirun.$family" -n 3 \
     nines study run how-many-web-servers --store $family.db --quiet
   diff <(bare nines study export $family.db --table) <(bare nines study export study.db --table)
 done
