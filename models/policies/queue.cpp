@@ -23,7 +23,7 @@ constexpr double kResumeFreeShare = 0.01;
 /// Every usable member holds the backlog. A member that was down is missing it until it syncs with
 /// a member that has it, or the queue empties. A write is lost when the last member that holds
 /// it loses its data.
-/// A member that is missing the backlog cannot serve, so the queue may have to wait for one that is
+/// A member that is missing the backlog cannot serve, so the queue may wait for a member that is
 /// down.
 class WriteQueue final : public Reaction {
  public:

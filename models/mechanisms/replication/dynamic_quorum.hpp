@@ -62,7 +62,7 @@ std::vector<SignalId> add_primary_component_signals(const std::string& group_nam
 /// such a partition the view does not change, until an operator forces a new one or, with
 /// `counts_returning_voters`, enough voters return.
 /// The operator picks the partition with the most votes, then the one with the first member. A
-/// member votes while it receives data, but one that lost its data regains no vote without a
+/// member votes while it receives data. After losing its data, it regains no vote without a
 /// quorum. Except with Corosync, a member that stops in an orderly way leaves the view at once.
 void add_dynamic_quorum_reaction(CompiledGroup& group, DynamicQuorumConfig config,
                                  const std::string& recovery_crew, ModelBuilder& model);

@@ -1,6 +1,6 @@
 // Works out which host holds a virtual address, and what happens when its process fails.
 //
-// Of several tracked scripts, one that mentions HAProxy is taken to test the process, or else the
+// The tracked script that mentions HAProxy is taken to test the process, or else the
 // first that is not a ping or a maintenance flag. The default priority is 100, or 255 with `state
 // MASTER`. The default VRRP version is 2, or 3 for IPv6.
 #pragma once
