@@ -349,7 +349,7 @@ class Replication final : public Reaction, private ReplicationQueries {
     if (log_) log_->update(c);
     config_.backups.schedule(c, Backups::source_if(primary_up(c)));
     update_backup_restore(c);
-    for_each_replica(c, [&](Size m) { update_lag_exceeded(c, m, is_alive); });
+    for (Size m = 0; m < group_size(); ++m) update_lag_exceeded(c, m);
     update_promotable(c);
     for (Size m = 0; m < group_size(); ++m) update_read_freshness(c, m);
   }
@@ -376,9 +376,11 @@ class Replication final : public Reaction, private ReplicationQueries {
   }
 
   /// Updates `lag_exceeded`. The timer pauses while the primary is down and writes nothing.
-  void update_lag_exceeded(ReactionContext& c, Size m, bool is_alive) const {
+  /// It also applies to the primary, which must not keep the lag that it had as a replica.
+  void update_lag_exceeded(ReactionContext& c, Size m) const {
     const Member& replica = member(m);
     if (replica.lag_exceeded == kNone<VariableId>) return;
+    const bool is_alive = primary_up(c);
     if (!is_behind(c, m)) {
       c.cancel(replica.lag_limit_timer);
       if (is_alive) c.set(replica.lag_exceeded, 0);

@@ -204,6 +204,24 @@ TEST(StalePromotion, PromotesOnlyWithinTheLagLimit) {
   EXPECT_NEAR(lost / promoted, 200.0 * mean_s, 200.0 * 5.0 * 1.5 / std::sqrt(promoted));
 }
 
+TEST(StalePromotion, MeasuresTheLagOfAFormerPrimaryFromTheFailover) {
+  const auto down_s = [](const std::string& earlier_faults, double lag_s) {
+    const std::string keys =
+        fmt::format("replication: {{}}, stale_promotion: {{within: 100s}}, {}", kPerfectDetection);
+    // db-1 returns 200 s after it fails, while db-2 is down for 300 s.
+    const std::string faults = earlier_faults + scripted_fault_yaml("db-1", 1'000, 200) +
+                               scripted_fault_yaml("db-2", 1'000 + lag_s, 300);
+    return simulate_replica_run(primary_replica_yaml(keys, faults), 2'000).down_s;
+  };
+  EXPECT_NEAR(down_s("", 99), 101.0, 1e-9);
+  EXPECT_NEAR(down_s("", 101), 300.0, 1e-9);
+  // db-1 was promoted before with a lag of 60 s, after an outage of 40 s.
+  const std::string earlier =
+      scripted_fault_yaml("db-1", 100, 100) + scripted_fault_yaml("db-2", 160, 100);
+  EXPECT_NEAR(down_s(earlier, 99), 40.0 + 101.0, 1e-9);
+  EXPECT_NEAR(down_s(earlier, 101), 40.0 + 300.0, 1e-9);
+}
+
 TEST(StalePromotion, PicksTheMostUpToDateReplica) {
   // db-2 misses 300 s of writes and db-3 only the last 100 s, so db-3 is promoted. Any other writes
   // that db-2 still lacks are lost if it is promoted next.
