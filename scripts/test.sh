@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds, and runs the tests.
 #   ./scripts/test.sh                the quick tests
-#   ./scripts/test.sh --long PART…   parts of the long tests, each within 20 minutes on two cores
+#   ./scripts/test.sh --long PART…   parts of the long tests, each within 30 minutes on two cores
 #   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
