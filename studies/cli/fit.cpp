@@ -22,8 +22,7 @@ namespace {
 constexpr std::string_view kTimeToRepairKey = "time_to_repair";
 
 struct FitOptions {
-  HistoryOptions history;  ///< includes the files
-  LifetimeTableOptions table_options;
+  HistoryOptions history;  ///< includes the files, and how to read a table
   std::string confidence = "95%";
   std::string svg_path;
   report::OutputOptions output;
@@ -186,19 +185,17 @@ bool may_be_event_log(const std::string& text) {
 }
 
 void fit_records(const FitOptions& options, std::string first_text, double confidence) {
-  const LifetimeTableOptions& table = options.table_options;
+  const LifetimeTableOptions& table = options.history.records.table;
   if (table.date_range_meaning == "lifetimes" ||
-      !(options.svg_path + table.group_column + table.time_column + table.repair_column +
-        table.status_column + table.delayed_entry_column + table.failed_status_words +
-        table.time_unit)
+      !(options.svg_path + table.group_column + table.time_column + table.status_column +
+        table.delayed_entry_column + table.failed_status_words)
            .empty()) {
     throw report::UsageError(
-        "--by, --svg and the options for columns of durations apply only to one table of "
+        "--by, --svg, --time, --status, --entry and --failed apply only to one table of "
         "lifetimes\n"
-        "hint: to fit some of the components, use --only 'web-*'");
+        "hint: to fit some of the records, use --only 'web-*' or --where type=outage");
   }
   HistoryOptions history = options.history;
-  history.records.table = table;
   history.observation.until = table.observation_end_date;
   print_history_fit(history, std::move(first_text), confidence);
 }
@@ -212,7 +209,8 @@ int execute_fit(const FitOptions& options) {
     fit_records(options, std::move(text), confidence);
     return kSuccess;
   }
-  const ParsedLifetimeTable table = read_lifetimes(path, std::move(text), options.table_options);
+  const ParsedLifetimeTable table =
+      read_lifetimes(path, std::move(text), options.history.records.table);
   report::print_stderr("{}", format_diagnostics(table.diagnostics, table.source));
   if (table.is_outage_log) {
     report::print_stderr(
@@ -246,6 +244,7 @@ int execute_fit(const FitOptions& options) {
 
 void add_fit_command(Command& program) {
   auto options = std::make_shared<FitOptions>();
+  LifetimeTableOptions& table = options->history.records.table;
   Command command =
       program.add_subcommand("fit", "Fit distributions to observed failure and repair times");
   command.set_footer(
@@ -259,40 +258,29 @@ void add_fit_command(Command& program) {
           "file", options->history.files,
           "CSV of lifetimes or incidents, JSON of Prometheus or of pods, or - for standard input")
       .required();
-  command.add_option("--time", options->table_options.time_column,
+  command.add_option("--time", table.time_column,
                      "Column with the lifetimes. Default: detected from the header");
   command.add_option(
-      "--status", options->table_options.status_column,
+      "--status", table.status_column,
       "Column that marks each unit as failed or running. Default: detected from the header");
   command.add_option(
-      "--entry", options->table_options.delayed_entry_column,
+      "--entry", table.delayed_entry_column,
       "Column with the age or date at which observation began. Default: detected from the header");
   command
-      .add_option("--periods", options->table_options.date_range_meaning,
+      .add_option("--periods", table.date_range_meaning,
                   "Whether date ranges (columns such as from and to) are outages or lifetimes. "
                   "Default: guessed from their length")
       .one_of({"outages", "lifetimes"});
-  command.add_option("--by", options->table_options.group_column,
+  command.add_option("--by", table.group_column,
                      "Column to group rows by; each group is fitted separately");
-  command.add_option("--until", options->table_options.observation_end_date,
+  command.add_option("--until", table.observation_end_date,
                      "Date on which observation ended, for rows without an end date. Default: the "
                      "latest date in the table");
-  command.add_option("--repair", options->table_options.repair_column,
+  command.add_option("--repair", table.repair_column,
                      "Column with the repair times. Default: detected from the header");
   command.add_option(
-      "--failed", options->table_options.failed_status_words,
+      "--failed", table.failed_status_words,
       "Status values that mean a failure or a closed incident, e.g. scrapped,returned");
-  command.add_option(
-      "--unit", options->table_options.time_unit,
-      "Unit for times written without one, e.g. h, d or min. For one column: repair=h");
-  command
-      .add_option("--decimal", options->table_options.decimal_mark,
-                  "Decimal separator. Default: detected from the data")
-      .one_of({".", ","});
-  command
-      .add_option("--dates", options->table_options.date_order,
-                  "Order of day, month and year in ambiguous dates such as 3/4/2024")
-      .one_of({"dmy", "mdy", "ymd"});
   command.add_option("--confidence", options->confidence,
                      "Confidence level of the intervals. Default: 95%");
   command.add_option("--svg", options->svg_path,

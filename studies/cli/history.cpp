@@ -18,12 +18,16 @@ namespace nines::cli {
 namespace {
 
 history::Records read_all_records(const HistoryOptions& options, std::string first_text) {
+  history::RecordOptions reading = options.records;
+  for (const std::string& filter : options.filters)
+    reading.filters.push_back(history::parse_record_filter(filter));
   history::Records records;
-  history::add_records(options.files.front(), std::move(first_text), options.records, records);
+  history::add_records(options.files.front(), std::move(first_text), reading, records);
   for (std::size_t i = 1; i < options.files.size(); ++i) {
     const std::string& path = options.files[i];
-    history::add_records(path, history::read_record_file(path), options.records, records);
+    history::add_records(path, history::read_record_file(path), reading, records);
   }
+  history::name_series(records);
   report::print_stderr("{}", records.warnings);
   return records;
 }
@@ -102,6 +106,45 @@ std::string limit_of_records(const history::OutageHistory& seen) {
   return "the time until an incident was opened is not part of the repair time";
 }
 
+void warn_of_burst(const history::OutageHistory& seen) {
+  const std::optional<history::Burst> burst = history::find_burst(seen);
+  if (!burst) return;
+  report::print_stderr(
+      "warning: {} components were down at once at {}, where independent failures explain {}\n"
+      "hint: a model with only these rates needs too few spares; give the components a failure "
+      "domain, and check it with nines run --history\n",
+      burst->down_count, history::format_utc(burst->time_s), burst->independent_limit);
+}
+
+/// Adds the options that say how to read an incident list or a series.
+std::vector<OptionHandle> add_record_options(Command& command, HistoryOptions& options) {
+  LifetimeTableOptions& table = options.records.table;
+  return {
+      command.add_option("--component-column,--component-label", options.records.component_column,
+                         "Column, or Prometheus labels, that name what failed. Default: detected"),
+      command.add_option("--start-column", table.start_column,
+                         "Column with the start of each outage. Default: detected from the header"),
+      command.add_option("--end-column", table.end_column, "Column with the end of each outage"),
+      command.add_option("--duration-column", table.repair_column,
+                         "Column with the length of each outage, instead of its end"),
+      command
+          .add_option("--where", options.filters,
+                      "Use only the rows or series with COLUMN=TEXT, or COLUMN!=TEXT; * matches "
+                      "any text. Repeatable")
+          .one_value_per_occurrence(),
+      command.add_option(
+          "--unit", table.time_unit,
+          "Unit for times written without one, e.g. h, d or min. For one column: repair=h"),
+      command
+          .add_option("--decimal", table.decimal_mark,
+                      "Decimal separator. Default: detected from the data")
+          .one_of({".", ","}),
+      command
+          .add_option("--dates", table.date_order,
+                      "Order of day, month and year in ambiguous dates such as 3/4/2024")
+          .one_of({"dmy", "mdy", "ymd"})};
+}
+
 }  // namespace
 
 void add_history_fit_options(Command& command, HistoryOptions& options) {
@@ -112,8 +155,7 @@ void add_history_fit_options(Command& command, HistoryOptions& options) {
   command.add_option("--since", options.observation.since, "Date on which the records begin");
   command.add_option("--only", options.observation.name_pattern,
                      "Use only the records of components that match this pattern, e.g. 'web-*'");
-  command.add_option("--component-column", options.records.component_column,
-                     "Column that names what failed. Default: detected from the header");
+  add_record_options(command, options);
   command.add_option("--mode", options.failure_mode_path,
                      "Failure mode that the printed --set options change. Default: "
                      "types.pod.failures.crash for pods, otherwise types.server.failures.crash");
@@ -123,8 +165,9 @@ void add_history_fit_options(Command& command, HistoryOptions& options) {
 
 bool asks_for_history_fit(const HistoryOptions& options) {
   const history::Observation& given = options.observation;
-  return options.files.size() > 1 || given.component_count > 0 ||
+  return options.files.size() > 1 || given.component_count > 0 || !options.filters.empty() ||
          !(given.since + given.name_pattern + options.records.component_column +
+           options.records.table.start_column + options.records.table.end_column +
            options.failure_mode_path + options.outages_path)
               .empty();
 }
@@ -147,10 +190,12 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
                   record_notes_text(seen.notes), limit_of_records(seen),
                   observed_outages_text(seen), keys.front().evidence, indented_yaml(mode));
   if (const auto common = history::measure_common_cause(seen, confidence); !common.empty()) {
-    text +=
-        "\nAll down at once, not counted above. Unless the monitoring failed, give their "
-        "domain:\n" +
-        indented_yaml(with_source_key(common, files));
+    text += is_of_pods
+                ? "\nRestarted with their node, not counted above. Pods show only their last "
+                  "restart, so give each node at least:\n"
+                : "\nAll down at once, not counted above. Unless the monitoring failed, give their "
+                  "domain:\n";
+    text += indented_yaml(with_source_key(common, files));
   }
   const std::string path = !options.failure_mode_path.empty() ? options.failure_mode_path
                            : is_of_pods                       ? "types.pod.failures.crash"
@@ -159,6 +204,7 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
           join(mode, " \\\n", [&](const auto& p) {
             return "  --set " + shell_quote(fmt::format("{}.{}={}", path, p.first, p.second));
           });
+  warn_of_burst(seen);
   if (!options.outages_path.empty())
     report::write_output(options.outages_path, observed_outages_csv(seen));
   if (options.outages_path != "-") report::write_output("-", text + "\n");
@@ -177,11 +223,8 @@ void add_backtest_options(Command& command, HistoryOptions& options) {
       .add_option("--history-of", options.service,
                   "Service that the history is of, if the topology has several")
       .requires_option("--history");
-  command
-      .add_option("--dates", options.records.table.date_order,
-                  "Order of day, month and year in ambiguous dates of the history")
-      .one_of({"dmy", "mdy", "ymd"})
-      .requires_option("--history");
+  for (OptionHandle& option : add_record_options(command, options))
+    option.requires_option("--history");
 }
 
 Backtest read_service_history(const HistoryOptions& options, const Topology& topology) {

@@ -12,9 +12,10 @@ struct HistoryOptions {
   std::vector<std::string> files;
   history::RecordOptions records;
   history::Observation observation;
-  std::string failure_mode_path;  ///< `fit`: for the printed `--set` options
-  std::string outages_path;       ///< `fit`: a CSV file to write
-  std::string service;            ///< `run`: whose records they are
+  std::vector<std::string> filters;  ///< as written after `--where`
+  std::string failure_mode_path;     ///< `fit`: for the printed `--set` options
+  std::string outages_path;          ///< `fit`: a CSV file to write
+  std::string service;               ///< `run`: whose records they are
 };
 
 void add_history_fit_options(Command& command, HistoryOptions& options);

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/fit/dates.hpp"
 #include "studies/fit/vocabulary.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -28,7 +29,7 @@ bool is_named_in_options(std::string_view name, const LifetimeTableOptions& opti
   if (folded.empty()) return false;
   for (const std::string& column_name :
        {options.time_column, options.status_column, options.group_column, options.repair_column,
-        options.delayed_entry_column}) {
+        options.delayed_entry_column, options.start_column, options.end_column}) {
     if (fold_text(column_name) == folded) return true;
   }
   return false;
@@ -124,8 +125,12 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
     ++column.non_empty_count;
     distinct.insert(text);
     if (!is_duration_not_date(column, text)) parsed_date = parse_date(text);
-    if (column.first_maintenance_mention.empty() && mentions_maintenance(text))
+    if (column.first_maintenance_mention.empty() &&
+        (mentions_maintenance(text) || is_planned_work_flag(column.name_words, text)))
       column.first_maintenance_mention = text;
+    if (const auto duration = parse_cell_duration(
+            text, DecimalMark::point, parse_header_unit(column.name).unit_s.value_or(0.0)))
+      column.sample_durations.push_back(*duration);
     const StatusCellMeaning meaning = classify_status_cell(text);
     column.duration_cell_count += is_duration(text) ? 1 : 0;
     column.date_cell_count += parsed_date.is_valid() ? 1 : 0;
@@ -211,8 +216,11 @@ std::vector<CsvColumnProfile> profile_columns(const CsvTable& table, std::size_t
   const std::size_t step = std::max<std::size_t>(1, (end_row - header_row - 1) / kSampleRows);
   for (std::size_t r = header_row + 1; r < end_row; r += step) {
     const std::string_view first_cell = table.cell(r, 0).text;
+    // "#101" and "#INC-7" are the numbers of tickets.
+    const bool is_ticket =
+        first_cell.starts_with('#') && !contains(first_cell, ' ') && table.column_count(r) > 1;
     if (repeats_header(table, header_row, r) || is_totals_row_label(first_cell) ||
-        is_comment_or_footnote(first_cell))
+        (is_comment_or_footnote(first_cell) && !is_ticket))
       continue;
     if (is_summary_row_label(first_cell) && end_row - r < 10) continue;
     sample_rows.push_back(r);

@@ -25,7 +25,9 @@ struct LifetimeTableOptions {
   std::string delayed_entry_column =
       {};  ///< column of the age or date at which observation began; "none": no left truncation
   std::string date_range_meaning =
-      {};  ///< what start and end dates enclose: "outages" or "lifetimes"
+      {};                         ///< what start and end dates enclose: "outages" or "lifetimes"
+  std::string start_column = {};  ///< of outages, like `end_column`
+  std::string end_column = {};
 };
 
 struct CsvColumnProfile {
@@ -48,6 +50,7 @@ struct CsvColumnProfile {
       first_non_status_cell_text;        ///< first cell that is neither a boolean nor a status word
   std::vector<double> sample_numbers;    ///< one per sampled row; 0 if the cell is not a number
   std::vector<ParsedDate> sample_dates;  ///< one per sampled row
+  std::vector<CellDuration> sample_durations;
   std::string first_maintenance_mention;  ///< first cell that mentions planned maintenance, if any
 
   bool is_mostly_durations() const {
@@ -57,6 +60,7 @@ struct CsvColumnProfile {
   bool is_mostly_dates() const {
     return non_empty_count > 0 && 2 * date_cell_count >= non_empty_count;
   }
+  bool is_mostly_times_of_day() const { return 2 * time_of_day_count > non_empty_count; }
   bool is_boolean() const { return non_empty_count > 0 && boolean_cell_count == non_empty_count; }
 };
 

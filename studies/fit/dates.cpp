@@ -48,12 +48,15 @@ int month_from_name(const std::string& word) {
 }
 
 /// Returns the UTC offset of a time zone abbreviation. A table may mix summer and winter time.
+/// CST is that of North America, and IST that of India.
 std::optional<double> utc_offset_hours(const std::string& word) {
-  constexpr std::array<std::pair<const char*, double>, 22> kZones{
-      {{"z", 0},    {"utc", 0},  {"gmt", 0},  {"wet", 0},  {"bst", 1},  {"cet", 1},
-       {"mez", 1},  {"west", 1}, {"cest", 2}, {"mesz", 2}, {"eet", 2},  {"eest", 3},
-       {"kst", 9},  {"jst", 9},  {"est", -5}, {"edt", -4}, {"cst", -6}, {"cdt", -5},
-       {"mst", -7}, {"mdt", -6}, {"pst", -8}, {"pdt", -7}}};
+  constexpr std::array<std::pair<const char*, double>, 33> kZones{
+      {{"z", 0},     {"utc", 0},   {"gmt", 0},  {"wet", 0},  {"bst", 1},    {"cet", 1},
+       {"mez", 1},   {"west", 1},  {"cest", 2}, {"mesz", 2}, {"eet", 2},    {"eest", 3},
+       {"kst", 9},   {"jst", 9},   {"est", -5}, {"edt", -4}, {"cst", -6},   {"cdt", -5},
+       {"mst", -7},  {"mdt", -6},  {"pst", -8}, {"pdt", -7}, {"brt", -3},   {"msk", 3},
+       {"ist", 5.5}, {"sgt", 8},   {"hkt", 8},  {"awst", 8}, {"acst", 9.5}, {"aest", 10},
+       {"aedt", 11}, {"nzst", 12}, {"nzdt", 13}}};
   for (const auto& [name, hours] : kZones) {
     if (word == name) return hours;
   }
@@ -101,6 +104,7 @@ class DateParser {
   }
 
  private:
+  static constexpr std::string_view kSeparators = " -/.,@()";
   enum class Meridiem : unsigned char { none, am, pm };
   struct DateField {
     int value = 0;
@@ -122,10 +126,11 @@ class DateParser {
       const char c = text_[pos_];
       if (is_digit_at(pos_)) {
         if (!consume_number()) return false;
-      } else if (std::string_view(" -/.,").find(c) != std::string_view::npos) {
+      } else if (kSeparators.find(c) != std::string_view::npos ||
+                 (c == ':' && field_count_ > 1 && !has_time_of_day_)) {
         if (has_time_of_day_ && c == '-' && is_digit_at(pos_ + 1) && !consume_utc_offset(-1.0))
           return false;
-        if (field_count_ == 0 && c != ' ' && !has_time_of_day_) return false;
+        if (c != ' ' && text_.find_first_not_of(' ') == pos_) return false;
         if (field_count_ == 1 && c == '.') has_dot_separator_ = true;
         if (pos_ < text_.size() && text_[pos_] == c) ++pos_;
       } else if (c == '+' && has_time_of_day_) {
@@ -141,8 +146,18 @@ class DateParser {
     const std::size_t begin = pos_;
     double value = 0.0;
     while (is_digit_at(pos_)) value = 10 * value + (text_[pos_++] - '0');
-    const std::size_t digit_count = pos_ - begin;
-    if (pos_ < text_.size() && text_[pos_] == ':' && !has_time_of_day_ && digit_count <= 2) {
+    std::size_t digit_count = pos_ - begin;
+    if ((digit_count == 12 || digit_count == 14) && field_count_ == 0) {  // 20240301233000
+      value = std::floor(value / (digit_count == 12 ? 1e4 : 1e6));
+      digit_count = 8;
+      pos_ = begin + digit_count;
+    } else if ((digit_count == 4 || digit_count == 6) && field_count_ == 3 && !has_time_of_day_) {
+      pos_ = begin;
+      return consume_compact_time_of_day();
+    }
+    if (pos_ < text_.size() &&
+        (text_[pos_] == ':' || (text_[pos_] == 'h' && is_digit_at(pos_ + 2) && digit_count == 2)) &&
+        !has_time_of_day_ && digit_count <= 2) {  // 08:30 or 08h30
       return consume_time_of_day(static_cast<int>(value));
     }
     if (digit_count == 8 && field_count_ == 0) {  // compact date, such as 20240301
@@ -185,6 +200,14 @@ class DateParser {
     return value;
   }
 
+  bool consume_compact_time_of_day() {
+    hour_ = consume_two_digits();
+    minute_ = consume_two_digits();
+    second_ = consume_two_digits();
+    has_time_of_day_ = true;
+    return hour_ <= 24 && minute_ < 60 && second_ < 61;
+  }
+
   bool consume_time_of_day(int hour) {
     hour_ = hour;
     has_time_of_day_ = true;
@@ -214,8 +237,8 @@ class DateParser {
 
   bool consume_word() {
     const std::size_t begin = pos_;
-    while (pos_ < text_.size() && !is_digit_at(pos_) &&
-           std::string_view(" -/.,:+").find(text_[pos_]) == std::string_view::npos) {
+    while (pos_ < text_.size() && !is_digit_at(pos_) && text_[pos_] != ':' && text_[pos_] != '+' &&
+           kSeparators.find(text_[pos_]) == std::string_view::npos) {
       ++pos_;
     }
     if (pos_ == begin) return false;

@@ -101,7 +101,10 @@ double CellFormatDetector::detect_unit_s(const ColumnCells& column, TimeKind kin
     if (time && !time->has_unit)
       max_unitless = std::max(max_unitless, time->seconds_or_bare_number);
   }
-  report_minutes_or_months_ambiguity(column);
+  if (kind == TimeKind::lifetime) report_minutes_or_months_ambiguity(column);
+  const std::string name = fold_text(column.name);
+  if (name.find("mm:ss") != std::string::npos && name.find("h:mm") == std::string::npos)
+    return 60.0;
   const ColumnHeaderTimeUnit header_unit =
       parse_header_unit(unit_row_text.empty() ? std::string_view(column.name) : unit_row_text);
   if (header_unit.unit_s) return *header_unit.unit_s;

@@ -8,8 +8,10 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
+#include "studies/fit/outage_dates.hpp"
 #include "studies/fit/vocabulary.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -38,32 +40,10 @@ bool are_proportional(const CsvColumnProfile& a, const CsvColumnProfile& b) {
   return ratio > 0;
 }
 
-/// Returns the subject of a column name: "start" for "start date", "start time" or "Startzeit".
-std::vector<std::string> strip_date_time_words(const std::vector<std::string>& words) {
-  constexpr std::array kSuffixes{"date", "time", "day",  "datum", "uhrzeit",
-                                 "zeit", "일자", "날짜", "시각",  "시간"};
-  std::vector<std::string> subject;
-  for (std::string word : words) {
-    for (const std::string_view suffix : kSuffixes) {
-      if (!word.ends_with(suffix)) continue;
-      word.resize(word.size() - suffix.size());
-      break;
-    }
-    if (!word.empty()) subject.push_back(word);
-  }
-  return subject;
-}
-
-bool has_times_of_day(const CsvColumnProfile& c) {
-  return 2 * c.time_of_day_count > c.non_empty_count;
-}
-
-/// Returns true for a column name such as "start time" or "failed at".
-bool is_point_in_time_name(const std::vector<std::string>& words) {
-  return name_match_rank(ColumnRole::start_date, words) > 0 ||
-         name_match_rank(ColumnRole::failure_date, words) > 0 ||
-         name_match_rank(ColumnRole::removal_date, words) > 0 ||
-         name_match_rank(ColumnRole::restore_date, words) > 0;
+std::optional<double> upper_median(std::vector<double> values) {
+  if (values.empty()) return std::nullopt;
+  std::ranges::sort(values);
+  return values[values.size() / 2];
 }
 
 /// Returns the median of the sampled periods between two date columns. Each period uses the date
@@ -81,9 +61,7 @@ std::optional<double> median_time_between_dates_s(const CsvColumnProfile& begin,
     }
     if (shortest_s) periods_s.push_back(*shortest_s);
   }
-  if (periods_s.empty()) return std::nullopt;
-  std::ranges::sort(periods_s);
-  return periods_s[periods_s.size() / 2];
+  return upper_median(std::move(periods_s));
 }
 
 /// Returns the options that select `c`: "--time age_days", plus "--unit d" if its name has no unit.
@@ -105,7 +83,9 @@ class ColumnRoleFinder {
     find_delayed_entry_column();
     if (!diagnostics_.empty()) return roles_;
     find_date_columns(looks_like_outage_log());
+    if (roles_.is_outage_log) choose_outage_dates(columns_, roles_);
     pair_time_of_day_columns();
+    if (roles_.is_outage_log) warn_of_unused_times(columns_, roles_, diagnostics_);
     find_repair_time_column();
     if (!roles_.lifetime) {
       find_lifetime_column(looks_like_outage_log());
@@ -139,15 +119,7 @@ class ColumnRoleFinder {
   }
 
   ColumnIndex find_by_name(const std::string& name) {
-    if (name.empty()) return std::nullopt;
-    std::vector<std::string> names;
-    for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (fold_text(columns_[i].name) == fold_text(name)) return i;
-      names.push_back(columns_[i].name);
-    }
-    diagnostics_.add_error(columns_[0].header_cell.span, Message("no column named '{}'", name),
-                           suggestion_for(name, names));
-    return std::nullopt;
+    return find_column_by_name(columns_, name, diagnostics_);
   }
 
   bool is_paired_time_of_day(std::size_t i) const {
@@ -242,26 +214,54 @@ class ColumnRoleFinder {
     return std::nullopt;
   }
 
+  bool guess_if_periods_are_outages(ColumnIndex begin, ColumnIndex end) {
+    if (!begin || !end || begin == end) return false;
+    ColumnIndicesByRole as_outages;
+    as_outages.failure_date = begin;
+    as_outages.restore_date = end;
+    choose_outage_dates(columns_, as_outages);
+    begin = as_outages.failure_date;
+    end = as_outages.restore_date;
+    return guess_if_outages(
+        median_time_between_dates_s(columns_[*begin], columns_[*end]), columns_[*begin],
+        fmt::format("the periods from '{}' to '{}'", columns_[*begin].name, columns_[*end].name));
+  }
+
+  /// A table of events, each with one date and a "duration", lists outages or lifetimes.
+  bool guess_if_durations_are_outages(const CsvColumnProfile& column) {
+    if (!options_.date_range_meaning.empty() || roles_.repair_time || roles_.start_date ||
+        std::ranges::none_of(columns_, &CsvColumnProfile::is_mostly_dates))
+      return false;
+    const double unit_s = parse_header_unit(column.name)
+                              .unit_s.value_or(seconds_per_unit(options_.time_unit).value_or(0.0));
+    std::vector<double> times_s;
+    for (const CellDuration& time : column.sample_durations) {
+      if (time.has_unit || unit_s > 0)
+        times_s.push_back(time.seconds_or_bare_number * (time.has_unit ? 1.0 : unit_s));
+    }
+    return guess_if_outages(upper_median(times_s), column,
+                            fmt::format("the times in '{}'", column.name));
+  }
+
   /// Guesses from their median length whether generically named periods are outages. Warns of the
   /// guess unless the periods are long enough to be lifetimes for certain.
-  bool guess_if_periods_are_outages(ColumnIndex begin, ColumnIndex end) {
+  bool guess_if_outages(std::optional<double> median_s, const CsvColumnProfile& column,
+                        const std::string& periods) {
     constexpr double kMaxOutageMedian_s = 2 * 86400.0;
     constexpr double kCertainLifetimeMedian_s = 30 * 86400.0;
-    if (!begin || !end || begin == end) return false;
     const auto is_censoring_status = [](const CsvColumnProfile& c) {
       return c.distinct_value_count > 1 &&
              c.status_word_count + c.boolean_cell_count == c.non_empty_count &&
              name_match_rank(ColumnRole::status, c.name_words) > 0 &&
              !parse_incident_closed({}, c.name_words.back());
     };
-    const auto median_s = median_time_between_dates_s(columns_[*begin], columns_[*end]);
     if (!median_s || *median_s >= kCertainLifetimeMedian_s) return false;
     const bool are_outages = *median_s < kMaxOutageMedian_s && !roles_.delayed_entry &&
                              std::ranges::none_of(columns_, is_censoring_status);
     diagnostics_.add_warning(
-        columns_[*begin].header_cell.span,
-        Message("the periods from '{}' to '{}' are read as {}", columns_[*begin].name,
-                columns_[*end].name, are_outages ? "outages, because they are short" : "lifetimes"),
+        column.header_cell.span,
+        Message("{} are read as {}", periods,
+                are_outages ? "outages, because they are short" : "lifetimes"),
         are_outages ? "add --periods lifetimes if the units were running in these periods"
                     : "add --periods outages if they are times to repair");
     return are_outages;
@@ -272,7 +272,7 @@ class ColumnRoleFinder {
   /// are not mistaken for durations.
   void pair_time_of_day_columns() {
     const auto may_be_time_of_day = [&](std::size_t i) {
-      return i < columns_.size() && has_times_of_day(columns_[i]) && !has_assigned_role(i);
+      return i < columns_.size() && columns_[i].is_mostly_times_of_day() && !has_assigned_role(i);
     };
     std::vector<std::size_t> dates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
@@ -351,7 +351,7 @@ class ColumnRoleFinder {
     if (!roles_.lifetime || is_option_set_to_none(options_.delayed_entry_column)) return;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const CsvColumnProfile& c = columns_[i];
-      const bool is_number = may_be_durations(c) && !c.is_row_number && !has_times_of_day(c);
+      const bool is_number = may_be_durations(c) && !c.is_row_number && !c.is_mostly_times_of_day();
       const bool may_be_entry =
           name_match_rank(ColumnRole::delayed_entry, c.name_words) > 0
               ? !c.is_row_number
@@ -398,14 +398,15 @@ class ColumnRoleFinder {
       const int rank = name_match_rank(ColumnRole::lifetime, c.name_words);
       if (rank > 0 && !has_assigned_role(i) && may_be_durations(c) && !c.is_row_number &&
           (rank < kGenericNameRank || is_generic_time_name(c.name_words)) &&
-          (rank <= kGenericNameRank || !has_times_of_day(c))) {  // "time" may hold times of day
+          (rank <= kGenericNameRank ||
+           !c.is_mostly_times_of_day())) {  // "time" may hold times of day
         candidates.push_back(i);
       }
     }
     if (candidates.empty()) {
       candidates = best_matching_columns(ColumnRole::lifetime, [](const CsvColumnProfile& c) {
         const bool is_time_of_day =
-            has_times_of_day(c) &&
+            c.is_mostly_times_of_day() &&
             name_match_rank(ColumnRole::lifetime, c.name_words) > kGenericNameRank;
         return may_be_durations(c) && !(is_time_of_day && is_point_in_time_name(c.name_words));
       });
@@ -424,7 +425,8 @@ class ColumnRoleFinder {
     sort_stably(candidates, [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
     const std::size_t best = candidates[0];
     const bool is_vague = rank(best) >= kGenericNameRank;
-    if (is_vague && (is_outage_log || roles_.is_outage_log)) {
+    if (is_vague &&
+        (is_outage_log || roles_.is_outage_log || guess_if_durations_are_outages(columns_[best]))) {
       const bool dates_are_exact =
           roles_.is_outage_log && columns_[*roles_.restore_date].datetime_count > 0;
       const bool has_unit = parse_header_unit(columns_[best].name).unit_s.has_value();
@@ -456,7 +458,8 @@ class ColumnRoleFinder {
       return false;
     const CsvColumnProfile& start_column = columns_[start_columns[0]];
     const CsvColumnProfile& end_column = columns_[end_columns[0]];
-    const bool is_time_of_day = has_times_of_day(start_column) && has_times_of_day(end_column);
+    const bool is_time_of_day =
+        start_column.is_mostly_times_of_day() && end_column.is_mostly_times_of_day();
     diagnostics_.add_error(
         start_column.header_cell.span,
         Message(
@@ -651,6 +654,24 @@ class ColumnRoleFinder {
 };
 
 }  // namespace
+
+std::optional<std::size_t> find_column_by_name(const std::vector<CsvColumnProfile>& columns,
+                                               const std::string& name, Diagnostics& diagnostics) {
+  if (name.empty()) return std::nullopt;
+  std::vector<std::string> names;
+  std::optional<std::size_t> with_same_words;
+  for (std::size_t i = 0; i < columns.size(); ++i) {
+    if (fold_text(columns[i].name) == fold_text(name)) return i;
+    if (!with_same_words && join(columns[i].name_words, "") == join(split_folded_words(name), ""))
+      with_same_words = i;
+    names.push_back(columns[i].name);
+  }
+  if (!with_same_words) {
+    diagnostics.add_error(columns[0].header_cell.span, Message("no column named '{}'", name),
+                          suggestion_for(name, names));
+  }
+  return with_same_words;
+}
 
 ColumnIndicesByRole assign_roles(const std::vector<CsvColumnProfile>& columns,
                                  const LifetimeTableOptions& options, Diagnostics& diagnostics) {

@@ -50,7 +50,9 @@ class LifetimeReader {
       read_table();
     }
     report_cell_problems();
-    result_.is_outage_log = roles_.is_outage_log;
+    result_.is_outage_log =
+        roles_.is_outage_log || (roles_.repair_time && !roles_.has_lifetimes() &&
+                                 std::ranges::any_of(columns_, &CsvColumnProfile::is_mostly_dates));
     result_.diagnostics = diagnostics_.sorted();
     if (diagnostics_.has_errors()) result_.groups.clear();
     return std::move(result_);

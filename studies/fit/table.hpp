@@ -22,7 +22,7 @@ struct ParsedLifetimeTable {
   std::string column_usage_summary;   ///< tells the user how each column was used
   std::vector<std::string> unused_columns;
   std::vector<Diagnostic> diagnostics;  ///< the errors, or the warnings if there are no errors
-  bool is_outage_log = false;           ///< the rows have the start and end of outages
+  bool is_outage_log = false;           ///< the rows are outages, with their dates
 };
 
 /// Parses `text` as a table with a header, or as a plain list of times. `path` is for messages.

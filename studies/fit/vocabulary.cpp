@@ -7,6 +7,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "engine/base/lists.hpp"
 #include "topologies/language/csv_times.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -292,6 +293,35 @@ bool is_duration_column_name(const std::vector<std::string>& name_words) {
                                     "since", "seit", "from", "von", "last", "날짜", "일자"});
 }
 
+std::vector<std::string> strip_date_time_words(const std::vector<std::string>& words) {
+  constexpr std::array kSuffixes{"date", "time", "day",  "datum", "uhrzeit",
+                                 "zeit", "일자", "날짜", "시각",  "시간"};
+  std::vector<std::string> subject;
+  for (std::string word : words) {
+    for (const std::string_view suffix : kSuffixes) {
+      if (!word.ends_with(suffix)) continue;
+      word.resize(word.size() - suffix.size());
+      break;
+    }
+    if (!word.empty()) subject.push_back(word);
+  }
+  return subject;
+}
+
+bool is_outage_start_name(const std::vector<std::string>& name_words) {
+  return name_match_rank(ColumnRole::start_date, name_words) > 0 ||
+         name_match_rank(ColumnRole::failure_date, name_words) > 0;
+}
+
+bool is_outage_end_name(const std::vector<std::string>& name_words) {
+  return name_match_rank(ColumnRole::removal_date, name_words) > 0 ||
+         name_match_rank(ColumnRole::restore_date, name_words) > 0;
+}
+
+bool is_point_in_time_name(const std::vector<std::string>& name_words) {
+  return is_outage_start_name(name_words) || is_outage_end_name(name_words);
+}
+
 bool is_outage_log_column_name(const std::vector<std::string>& name_words) {
   return has_any_word(
       name_words,
@@ -383,8 +413,56 @@ std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_w
 bool mentions_maintenance(std::string_view cell) {
   const std::vector<std::string> words = split_folded_words(cell);
   return has_any_word(words, {"planned", "scheduled", "maintenance", "preventive", "geplant",
-                              "geplante", "wartung", "점검", "정기점검", "계획작업"}) &&
-         !has_any_word(words, {"not", "non", "no", "unplanned", "unscheduled", "nicht"});
+                              "geplante", "wartung", "점검", "정기점검", "계획작업", "계획여부"}) &&
+         !has_any_word(words, {"not", "non", "no", "unplanned", "unscheduled", "emergency",
+                               "corrective", "nicht", "ungeplant", "ungeplante", "긴급"});
+}
+
+bool is_planned_work_label(std::string_view cell) {
+  const std::vector<std::string> words = split_folded_words(cell);
+  return mentions_maintenance(cell) &&
+         !has_any_word(words, {"failed", "failure", "crash", "crashed", "overran", "after"}) &&
+         (std::ranges::count(cell, ' ') < 2 ||
+          (words.size() < 5 && std::ranges::count_if(words, mentions_maintenance) > 1));
+}
+
+bool is_planned_work_flag(std::vector<std::string> name_words, std::string_view cell) {
+  std::erase_if(name_words, [](const std::string& word) {
+    return has_any_word({word},
+                        {"is", "was", "in", "work", "window", "outage", "downtime", "flag"});
+  });
+  if (has_any_word({join(name_words, "")}, {"unplanned", "unscheduled", "ungeplant"}))
+    return classify_status_cell(cell) == StatusCellMeaning::no;
+  return classify_status_cell(cell) == StatusCellMeaning::yes && !name_words.empty() &&
+         std::ranges::all_of(name_words, mentions_maintenance);
+}
+
+bool is_void_incident(const std::vector<std::string>& name_words, std::string_view cell) {
+  const bool is_flag = classify_status_cell(cell) == StatusCellMeaning::yes;
+  std::vector<std::string> words = is_flag ? name_words : split_folded_words(cell);
+  std::erase_if(words, [](const auto& w) {
+    return w == "closed" || w == "resolved" || w == "as" || w == "is";
+  });
+  const std::vector phrase{join(words, "")};
+  const bool is_of_ticket = is_flag || name_match_rank(ColumnRole::status, name_words) > 0 ||
+                            has_any_word(name_words, {"resolution", "disposition", "type",
+                                                      "category", "code", "typ", "art"});
+  return has_any_word(phrase, {"falsepositive", "falsealarm", "fehlalarm", "오탐"}) ||
+         (is_of_ticket && has_any_word(phrase, {"cancelled", "canceled", "duplicate", "storniert",
+                                                "duplikat", "취소", "중복"}));
+}
+
+bool may_be_no_failure(std::string_view cell) {
+  return has_any_word(split_folded_words(cell),
+                      {"test", "drill", "exercise", "false", "duplicate", "cancelled", "canceled",
+                       "testalarm", "테스트", "훈련"}) &&
+         classify_status_cell(cell) == StatusCellMeaning::unknown;
+}
+
+bool is_party_column_name(const std::vector<std::string>& name_words) {
+  return has_any_word(name_words, {"team", "group", "assignee", "assigned", "owner", "by", "vendor",
+                                   "department", "queue", "gruppe", "abteilung", "bearbeiter",
+                                   "담당", "담당자", "담당팀", "담당부서", "부서"});
 }
 
 bool is_comment_or_footnote(std::string_view text) {

@@ -28,6 +28,13 @@ constexpr int kGenericNameRank = 6;
 /// Returns true for a name that must be a duration ("age"); "failure time" could be a date.
 bool is_duration_column_name(const std::vector<std::string>& name_words);
 
+/// Returns the subject of a column name: "start" for "start date", "start time" or "Startzeit".
+std::vector<std::string> strip_date_time_words(const std::vector<std::string>& words);
+bool is_outage_start_name(const std::vector<std::string>& name_words);
+bool is_outage_end_name(const std::vector<std::string>& name_words);
+/// Returns true for a column name such as "start time" or "failed at".
+bool is_point_in_time_name(const std::vector<std::string>& name_words);
+
 /// Returns true for a column name, such as "cost" or "serial", that rules out an observed time.
 bool is_non_time_column_name(const std::vector<std::string>& name_words);
 /// Returns true for a column name, such as "incident" or "severity", that implies an outage log.
@@ -51,6 +58,17 @@ std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_w
                                           std::string_view cell);
 /// Returns true if a cell mentions planned maintenance, such as "scheduled reboot".
 bool mentions_maintenance(std::string_view cell);
+/// Returns true for a category such as "Planned maintenance window". A description may only
+/// mention such work, as the cause of a failure.
+bool is_planned_work_label(std::string_view cell);
+/// Returns true for "yes" in a column such as "planned", and for "no" in "unplanned".
+bool is_planned_work_flag(std::vector<std::string> name_words, std::string_view cell);
+/// Returns true for the status of a ticket without an outage, such as "False positive".
+bool is_void_incident(const std::vector<std::string>& name_words, std::string_view cell);
+/// Returns true if a cell mentions a test, a drill or a false alarm.
+bool may_be_no_failure(std::string_view cell);
+/// Returns true for a column of people or teams, whose names say nothing about the incident.
+bool is_party_column_name(const std::vector<std::string>& name_words);
 
 /// Returns true for a comment or footnote, such as "Source: …" or "* estimated".
 bool is_comment_or_footnote(std::string_view text);

@@ -2,9 +2,11 @@
 // envelope, and the output of `kubectl get pods -o json`.
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <stdexcept>
 
 #include <fmt/format.h>
+#include <boost/algorithm/string.hpp>
 #include <nlohmann/json.hpp>
 
 #include "engine/base/lists.hpp"
@@ -25,16 +27,51 @@ std::string string_at(const JsonNode& node, const char* pointer) {
              : "";
 }
 
-std::string target_name(const JsonNode& labels) {
-  std::vector<std::string> parts{string_at(labels, "/job"), string_at(labels, "/instance"),
-                                 string_at(labels, "/target")};
+using Labels = std::map<std::string, std::string>;
+
+/// Leaves out the labels that only tell the two servers of a Prometheus pair apart.
+Labels labels_of(const JsonNode& metric) {
+  Labels labels;
+  for (const auto& [label, value] : metric.items()) {
+    const bool is_of_pair = label == "prometheus_replica" || label == "__replica__" ||
+                            (label == "replica" && metric.contains("instance"));
+    if (label != "__name__" && !is_of_pair)
+      labels[without_control_characters(label)] = string_at(value, "");
+  }
+  return labels;
+}
+
+std::string target_name(Labels labels) {
+  std::vector<std::string> parts{labels["job"], labels["instance"], labels["target"]};
   if (parts[1].empty()) {  // an aggregate, such as max by (pod) (up)
-    for (const auto& [label, value] : labels.items()) {
-      if (label != "__name__") add_unique(parts, string_at(value, ""));
-    }
+    for (const auto& [label, value] : labels) add_unique(parts, value);
   }
   std::erase(parts, "");
   return parts.empty() ? "series" : join(parts, "/");
+}
+
+/// Returns no label if the series follow each other. One that ends is still seen for a while.
+std::set<std::string> labels_that_tell_apart(std::vector<ComponentRecords>& series, double step_s) {
+  constexpr double kLookback_s = 300.0;  // Prometheus, `--query.lookback-delta`
+  std::vector<Period> observed;
+  std::set<std::string> differing;
+  double overlap_s = 0.0;
+  for (ComponentRecords& one : series) {
+    for (const Period& period : joined_periods(one.observed)) {
+      observed.push_back(period);
+      overlap_s += period.length_s();
+    }
+    for (const ComponentRecords* side : {&one, &series.front()}) {
+      for (const auto& [label, value] : Labels(side->labels)) {
+        if (one.labels[label] != series.front().labels[label]) differing.insert(label);
+      }
+    }
+  }
+  const double total_s = overlap_s;
+  for (const Period& period : joined_periods(observed)) overlap_s -= period.length_s();
+  const double handovers_s = static_cast<double>(series.size() - 1) * (step_s + kLookback_s);
+  const bool follow_each_other = overlap_s <= handovers_s && 2 * overlap_s < total_s - overlap_s;
+  return !follow_each_other ? differing : std::set<std::string>();
 }
 
 void extend_or_add(std::vector<Period>& periods, Period next) {
@@ -47,7 +84,8 @@ void extend_or_add(std::vector<Period>& periods, Period next) {
 
 class JsonRecordReader {
  public:
-  JsonRecordReader(const std::string& path, Records& records) : path_(path), records_(records) {}
+  JsonRecordReader(const std::string& path, const RecordOptions& options, Records& records)
+      : path_(path), options_(options), records_(records) {}
 
   RecordKind read(const std::string& text) {
     constexpr std::array kTelltaleKeys{"\"metric\"", "\"resultType\"", "\"errorType\"", "\"kind\""};
@@ -88,8 +126,10 @@ class JsonRecordReader {
       add_series(node.at("metric"), node.at("values"));
       return true;
     }
-    if (!node.contains("metadata") || !node.contains("kind")) return false;
-    if (string_at(node, "/kind") == "Pod") add_pod(node);
+    // The items of the API's PodList have no kind.
+    const bool is_item = !node.contains("kind") && !string_at(node, "/status/phase").empty();
+    if (!node.contains("metadata") || !(is_item || node.contains("kind"))) return false;
+    if (is_item || string_at(node, "/kind") == "Pod") add_pod(node);
     return true;
   }
 
@@ -116,20 +156,44 @@ class JsonRecordReader {
     return samples;
   }
 
-  void add_series(const JsonNode& labels, const JsonNode& values) {
+  /// Returns the labels that `--component-column` names, or else all.
+  Labels identifying_labels(const Labels& labels) const {
+    if (options_.component_column.empty()) return labels;
+    std::vector<std::string> names;
+    Labels chosen;
+    for (const std::string& name :
+         boost::split(names, options_.component_column, boost::is_any_of(","))) {
+      if (!labels.contains(name)) {
+        fail(fmt::format("{} has no label '{}'", target_name(labels), name),
+             "one of: " + join(labels, ", ", &Labels::value_type::first));
+      }
+      chosen[name] = labels.at(name);
+    }
+    return chosen;
+  }
+
+  void add_series(const JsonNode& written_labels, const JsonNode& values) {
     kind_ = RecordKind::samples;
-    const std::string metric = fold_text(string_at(labels, "/__name__"));
+    const std::string metric = fold_text(string_at(written_labels, "/__name__"));
+    const Labels labels = identifying_labels(labels_of(written_labels));
     const std::string name = target_name(labels);
+    Labels all = labels_of(written_labels);
+    all["__name__"] = metric;
+    if (!passes_filters(options_.filters,
+                        [&](const std::string& label) { return std::string_view(all[label]); }))
+      return records_.notes["left out by --where"].push_back(name);
     const bool is_probe = metric == "probe_success";
     if (!metric.empty() && !is_probe && metric != "up" && !metric.ends_with("_up"))
       return records_.notes["left out, neither up nor probe_success"].push_back(metric);
-    ComponentRecords& target = records_.by_component[name];
+    ComponentRecords& target = records_.by_component[JsonNode(labels).dump()];
     if (target.is_probed != is_probe && !target.observed.empty()) {
       records_.notes["left out, the `up` of a probe's exporter"].push_back(name);
       if (!is_probe) return;
       target = {};
     }
     target.is_probed = is_probe;
+    target.owner = name;
+    target.labels = labels;
     const auto samples = read_samples(values, name);
     std::vector<double> steps_s;
     for (std::size_t i = 1; i < samples.size(); ++i)
@@ -174,21 +238,58 @@ class JsonRecordReader {
       counted.restarts += static_cast<std::uint64_t>(restarts);
       double& latest_s = counted.observed.front().end_s;
       latest_s = std::max(latest_s, time_at(container, "/state/running/startedAt").value_or(0.0));
+      const auto stopped_s = time_at(container, "/lastState/terminated/finishedAt");
+      const std::string reason = string_at(container, "/lastState/terminated/reason");
+      if (restarts == 0 || !stopped_s || reason == "OOMKilled") continue;
+      counted.down.push_back({*stopped_s, *stopped_s});
+      // What containerd reports of a container that it finds dead after a reboot.
+      counted.was_rebooted = counted.was_rebooted || reason == "Unknown";
     }
+    counted.restarts -= counted.down.size();
+    counted.down = joined_periods(counted.down, kSameEventWindow_s);  // with its sidecars
+    counted.restarts += counted.down.size();
+    counted.owner = string_at(pod, "/spec/nodeName");
     ComponentRecords& known = records_.by_component[name];
     if (!known.observed.empty()) records_.notes["listed twice, counted once"].push_back(name);
     if (known.observed < counted.observed) known = std::move(counted);
   }
 
   const std::string& path_;
+  const RecordOptions& options_;
   Records& records_;
   std::optional<RecordKind> kind_;
 };
 
 }  // namespace
 
-RecordKind add_json_records(const std::string& path, const std::string& text, Records& records) {
-  return JsonRecordReader(path, records).read(text);
+RecordKind add_json_records(const std::string& path, const std::string& text,
+                            const RecordOptions& options, Records& records) {
+  return JsonRecordReader(path, options, records).read(text);
+}
+
+void name_series(Records& records) {
+  if (records.kind != RecordKind::samples) return;
+  std::map<std::string, std::vector<ComponentRecords>> by_target;
+  for (auto& [labels, series] : std::exchange(records.by_component, {})) {
+    const std::string target = series.owner;
+    by_target[target].push_back(std::move(series));
+  }
+  for (auto& [target, all] : by_target) {
+    if (std::ranges::any_of(all, &ComponentRecords::is_probed) &&
+        std::erase_if(all, [](const ComponentRecords& series) { return !series.is_probed; }) > 0)
+      records.notes["left out, the `up` of a probe's exporter"].push_back(target);
+    const std::set<std::string> differing = labels_that_tell_apart(all, records.step_s);
+    if (!differing.empty()) {
+      records.notes["kept apart by " + join(differing, ", ") + " (--component-label decides)"]
+          .push_back(target);
+    }
+    for (ComponentRecords& series : all) {
+      std::string name = target;
+      for (const std::string& label : differing) name += "/" + series.labels[label];
+      append(records.by_component[name].down, series.down);
+      append(records.by_component[name].observed, series.observed);
+    }
+  }
 }
 
 }  // namespace nines::history

@@ -15,9 +15,6 @@
 namespace nines::history {
 namespace {
 
-/// Alerts for one event are taken to arrive within this time.
-constexpr double kSameEventWindow_s = 300.0;
-
 double parse_period_limit(const char* option, const std::string& text, double if_empty) {
   if (text.empty()) return if_empty;
   if (text == "now") return static_cast<double>(std::time(nullptr));
@@ -48,17 +45,6 @@ void ask_for_missing_options(RecordKind kind, const Observation& given) {
   }
   if (kind == RecordKind::pods && !given.since.empty())
     throw std::invalid_argument("--since: restarts count from the start of each pod; omit it");
-}
-
-/// Sorts the periods, and joins those that are at most `slack_s` apart.
-std::vector<Period> joined_periods(std::vector<Period> periods, double slack_s = 0.0) {
-  std::ranges::sort(periods);
-  std::vector<Period> joined;
-  for (const Period& next : periods) {
-    if (joined.empty() || next.begin_s > joined.back().end_s + slack_s) joined.push_back(next);
-    joined.back().end_s = std::max(joined.back().end_s, next.end_s);
-  }
-  return joined;
 }
 
 Period overlap_of(Period a, Period b) {
@@ -97,7 +83,7 @@ class OutageFinder {
     history_.period = {observed.front().begin_s, observed.back().end_s};
     for (const Period& period : observed) history_.any_observed_s += period.length_s();
     sort_stably(history_.outages, {}, [](const ObservedOutage& o) { return o.period.begin_s; });
-    find_common_causes();
+    history_.kind == RecordKind::pods ? find_reboots() : find_common_causes();
     count_failures();
     return std::move(history_);
   }
@@ -185,6 +171,10 @@ class OutageFinder {
     }
     add_observed({pod.observed.front().begin_s, limits_.end_s});
     failures_by_component_[name] = pod.restarts;
+    PodsOfNode& node = pods_by_node_[pod.owner];
+    ++node.pod_count;
+    node.first_start_s = std::min(node.first_start_s, pod.observed.front().begin_s);
+    for (const Period& restart : pod.down) node.last_restarts.emplace(restart.begin_s, name);
     ++history_.component_count;
   }
 
@@ -235,6 +225,25 @@ class OutageFinder {
     }
   }
 
+  /// Takes restarts out of the count that hit most pods of a node at once.
+  void find_reboots() {
+    history_.any_observed_s = 0.0;
+    for (const auto& [name, node] : pods_by_node_) {
+      history_.any_observed_s += limits_.end_s - node.first_start_s;
+      for (auto first = node.last_restarts.begin(); first != node.last_restarts.end();) {
+        const auto end = node.last_restarts.upper_bound(first->first + kSameEventWindow_s);
+        const std::ptrdiff_t count = std::distance(first, end);
+        if ((count > 1 && 2 * count >= node.pod_count) ||
+            records_.by_component[first->second].was_rebooted) {
+          history_.common_outages.push_back({first->first, first->first});
+          for (auto restart = first; restart != end; ++restart)
+            --failures_by_component_[restart->second];
+        }
+        first = end;
+      }
+    }
+  }
+
   void count_failures() {
     std::map<std::string, double> last_end_s;
     for (const ObservedOutage& outage : history_.outages) {
@@ -257,7 +266,14 @@ class OutageFinder {
     }
   }
 
+  struct PodsOfNode {
+    std::ptrdiff_t pod_count = 0;
+    double first_start_s = HUGE_VAL;
+    std::multimap<double, std::string> last_restarts;  ///< the pods, by time
+  };
+
   Records records_;
+  std::map<std::string, PodsOfNode> pods_by_node_;
   const Observation& given_;
   Period limits_;
   OutageHistory history_;

@@ -28,10 +28,10 @@ struct OutageHistory {
   std::uint64_t component_count = 0;
   double observed_s = 0.0;  ///< summed over the components, like `down_s`
   double down_s = 0.0;
-  double any_observed_s = 0.0;               ///< time in which at least one component was observed
+  double any_observed_s = 0.0;  ///< time in which any was observed; summed over the nodes of pods
   std::uint64_t failure_count = 0;           ///< without common causes
   std::vector<ObservedOutage> outages = {};  ///< by begin; none for pods
-  std::vector<Period> common_outages = {};   ///< all components were down
+  std::vector<Period> common_outages = {};   ///< all components were down, or a node restarted
   Notes notes = {};
 };
 

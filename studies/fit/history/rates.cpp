@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include <fmt/format.h>
+#include <boost/math/distributions/binomial.hpp>
 #include <boost/math/tools/roots.hpp>
 
 #include "studies/fit/format.hpp"
@@ -98,6 +99,34 @@ std::vector<MeasuredKey> measure_common_cause(const OutageHistory& history, doub
                                  counted_events(repairs.size(), "common failure")}};
   add_repair_time(std::move(repairs), confidence, keys);
   return keys;
+}
+
+std::optional<Burst> find_burst(const OutageHistory& history) {
+  constexpr double kFalseAlarmProbability = 0.01;
+  std::map<double, std::int64_t> changes;
+  double down_s = 0.0;
+  for (const ObservedOutage& outage : history.outages) {
+    if (outage.has_common_cause) continue;
+    ++changes[outage.period.begin_s];
+    --changes[outage.period.end_s];
+    down_s += outage.period.length_s();
+  }
+  Burst worst;
+  std::uint64_t down_count = 0;
+  for (const auto& [time_s, change] : changes) {
+    down_count += static_cast<std::uint64_t>(change);
+    if (down_count > worst.down_count) worst = {time_s, down_count};
+  }
+  if (worst.down_count < 2 || down_s >= history.observed_s) return std::nullopt;
+  // More than k are down whenever a failure finds at least k of the others down.
+  const boost::math::binomial others(static_cast<double>(history.component_count - 1),
+                                     down_s / history.observed_s);
+  const auto failures = static_cast<double>(history.outages.size());
+  for (std::uint64_t k = 1; k < std::min(worst.down_count, history.component_count); ++k) {
+    if (failures * cdf(complement(others, static_cast<double>(k - 1))) < kFalseAlarmProbability)
+      return Burst{worst.time_s, worst.down_count, k};
+  }
+  return std::nullopt;
 }
 
 }  // namespace nines::history

@@ -23,4 +23,13 @@ std::vector<MeasuredKey> measure_failure_mode(const OutageHistory& history, doub
 /// Returns nothing if there was no outage of all components.
 std::vector<MeasuredKey> measure_common_cause(const OutageHistory& history, double confidence);
 
+/// The moment at which most components were down, apart from common causes.
+struct Burst {
+  double time_s = 0.0;
+  std::uint64_t down_count = 0;
+  std::uint64_t independent_limit = 0;  ///< independent failures exceed it in 1 of 100 such records
+};
+/// Returns nullopt if independent failures explain how many components were down at once.
+std::optional<Burst> find_burst(const OutageHistory& history);
+
 }  // namespace nines::history

@@ -126,7 +126,142 @@ class Incidents(RecordTest):
         self.assertIn("component,start,end", self.refusal('{"incidents": []}'))
 
 
+class Readings(RecordTest):
+    """Two outages, of 45 and 30 minutes, in lists that allow more than one reading."""
+    BOTH = [("a", 1420, 1465, ""), ("b", 3000, 3030, "")]
+    A, B = "2025-01-01 23:40", "2025-01-03 02:00"
+    A_END, B_END = "2025-01-02 00:25", "2025-01-03 02:30"
+
+    def table(self, extra_header, extra_a, extra_b):
+        return (f"host,start,end,{extra_header}\na,{self.A},{self.A_END},{extra_a}\n"
+                f"b,{self.B},{self.B_END},{extra_b}\n")
+
+    def read(self, text, *options):
+        return self.outages(text, "--components=4", *YEAR, *options)
+
+    def warnings(self, text, *options):
+        return subprocess.run([PROGRAM, "fit", "-", "--components=4", *YEAR, *options], input=text,
+                              text=True, capture_output=True, check=True).stderr
+
+    def test_a_start_and_a_duration_are_an_incident(self):
+        text = f"host,start,duration_min\na,{self.A},45\nb,{self.B},30\n"
+        self.assertEqual(self.read(text), self.BOTH)
+        self.assertIn("mttf: 730d", self.fit(text, "--components=4", *YEAR))
+        self.assertNotIn("time_to_failure", self.fit(text))
+        self.assertIn("time_to_failure", self.fit(text, "--periods=lifetimes"))
+        text = text.replace("_min", "")
+        self.assertIn("--unit min", self.refusal(text, "--components=4", *YEAR))
+        self.assertEqual(self.read(text, "--unit=min"), self.BOTH)
+
+    def test_a_duration_is_better_than_whole_days(self):
+        text = ("host,start,end,downtime_min\na,2025-01-01,2025-01-02,45\n"
+                "a,2025-01-01,2025-01-01,30\n")
+        self.assertEqual([end - begin for _, begin, end, _ in self.read(text)], [45, 30])
+
+    def test_of_several_dates_those_of_the_outage_count(self):
+        for header in ("Created,Resolved,Impact start,Impact end",
+                       "planned start,planned end,actual start,actual end"):
+            text = (f"host,{header}\na,{date(DAY)},{date(5 * DAY)},{self.A},{self.A_END}\n"
+                    f"b,{date(6 * DAY)},{date(7 * DAY)},{self.B},{self.B_END}\n")
+            self.assertEqual(self.read(text), self.BOTH)
+            self.assertIn("mean=37.5min", self.fit(text))
+            self.assertIn("--end-column", self.warnings(text))
+            start, end = header.split(",")[:2]
+            others = f"--start-column={start}", f"--end-column={end}"
+            self.assertEqual(self.read(text, *others)[0], ("a", 1440, 7200, ""))
+            self.assertEqual(self.warnings(text, *others), "")
+
+    def test_a_duration_that_disagrees_is_named(self):
+        self.assertEqual(self.warnings(self.table("downtime_min", 45, 30)), "")
+        self.assertIn("--duration-column", self.warnings(self.table("downtime_min", 5, 30)))
+
+    def test_only_failures_count(self):
+        for header, other, failure in (("planned", "yes", "no"), ("unplanned", "no", "yes"),
+                                       ("type", "Planned maintenance window", "Crash"),
+                                       ("status", "Cancelled", "Closed"), ("false_alarm", 1, 0),
+                                       ("resolution", "False positive", "Fixed")):
+            text = self.table(header, other, failure)
+            self.assertEqual(self.read(text), self.BOTH[1:], header)
+            self.assertEqual(self.read(text, f"--where={header}=*"), self.BOTH, header)
+        for header, cell in (("team", "Hardware Maintenance"), ("Maintenance contract", "yes"),
+                             ("cause", "Scheduled backup filled disk"), ("claim", "cancelled")):
+            self.assertEqual(self.read(self.table(header, cell, "no")), self.BOTH, header)
+
+    def test_where_chooses_rows(self):
+        text = self.table("env", "staging", "prod") + f"c,{date(9 * DAY)},,prod\n"
+        self.assertIn("'env' (prod, staging)", self.warnings(text))
+        self.assertEqual(self.read(text, "--where=env=PROD", "--where=host!=c"), self.BOTH[1:])
+        self.assertEqual(self.read(text, "--where=host=a", "--where=host=b"), self.BOTH)
+        self.assertIn("no column named", self.refusal(text, "--where=stage=prod"))
+        self.assertIn("no condition", self.refusal(text, "--where=prod"))
+
+    def test_a_cell_may_name_several_components(self):
+        for cell, count in ('"web-7, web-8"', 2), ("db1 & db2", 2), ('"api, b"', 2), (
+                "Backup & Restore", 1), ("DC1 web01", 1), ('"Frankfurt, DE"', 1):
+            text = f"host,start,end\n{cell},{self.A},{self.A_END}\nb,{self.B},{self.B_END}"
+            self.assertEqual(len(self.read(text)), count + 1, cell)
+
+    def test_ticket_numbers_and_one_date_for_two_times(self):
+        self.assertEqual(self.read("id,host,date,start,end\n#101,a,2025-01-01,23:40,00:25\n"
+                                   "#102,b,2025-01-03,02:00,02:30\n"), self.BOTH)
+
+    def test_dates_as_programs_write_them(self):
+        for start in ("Wed, 01 Jan 2025 23:40:00 GMT", "Jan 1, 2025 @ 23:40:00.000",
+                      "20250101234000", "20250101T234000Z", "01/Jan/2025:23:40:00 +0000",
+                      "2025-01-02 09:40 AEST", "2025-01-02 05:10 IST", "2025-01-01 23h40"):
+            self.assertEqual(self.read(f'host,start,end\na,"{start}",{self.A_END}'), self.BOTH[:1])
+
+    def test_a_refusal_names_the_options_or_the_cell(self):
+        text = f"host,Triggered,Cleared\na,{self.A},{self.A_END}\n"
+        options = "--start-column Triggered --end-column Cleared"
+        self.assertIn(options, self.refusal(text, "--components=4", *YEAR))
+        self.assertEqual(self.read(text, *options.split()), self.BOTH[:1])
+        self.assertRegex(self.refusal(f"host,start,end\na,{self.A} Mars,{self.A_END}\n",
+                                      "--components=4", *YEAR), ":2:3: .*'2025-01-01 23:40 Mars'")
+
+    def test_only_a_burst_draws_a_warning(self):
+        rng = random.Random(2)
+        warned = 0
+        for _ in range(20):
+            hosts = {f"h{i}": simulate_outages(rng, 100 * DAY, lambda: 2 * DAY, 365 * DAY)
+                     for i in range(4)}
+            warned += "at once" in self.warnings(incident_csv(hosts))
+        self.assertLessEqual(warned, 1)
+        burst = {name: [(DAY + i * HOUR, 2 * DAY)] for i, name in enumerate("abc")}
+        self.assertIn("3 components were down at once", self.warnings(incident_csv(burst)))
+
+
+class Pods(RecordTest):
+    def restarted(self, name, node, seconds, reason="Error"):
+        listed = pod(name, 1)
+        container, = listed["status"]["containerStatuses"]
+        container["lastState"] = {"terminated": {"reason": reason, "finishedAt": date(seconds)}}
+        listed["status"]["containerStatuses"] *= 3
+        del listed["kind"]
+        return listed | {"spec": {"nodeName": node}}
+
+    def test_a_reboot_is_one_common_cause_and_sidecars_restart_with_their_pod(self):
+        text = json.dumps({"kind": "PodList", "metadata": {}, "items": [
+            self.restarted("a", "n1", DAY), self.restarted("b", "n1", DAY + 9),
+            self.restarted("c", "n2", DAY), self.restarted("d", "n2", 9 * DAY, "Unknown")]})
+        self.assertRegex(self.fit(text, "--until=2025-01-31"),
+                         "(?s)from 1 restart:.*mttf: 30d.*2 common failures")
+
+
 class Samples(RecordTest):
+    def test_series_that_differ_in_a_label_are_kept_apart(self):
+        def labelled(states, **labels):
+            one = series("lb", states, "haproxy_server_up")
+            return one | {"metric": one["metric"] | labels}
+        text = answer(labelled("101111", server="a"), labelled("111101", server="b"))
+        self.assertEqual(self.outages(text), [("lb/a", 1, 2, ""), ("lb/b", 4, 5, "")])
+        self.assertEqual(self.outages(text, "--component-label=server")[0][0], "a")
+        self.assertEqual(self.outages(text, "--component-label=instance")[1][0], "lb")
+        self.assertEqual(self.outages(text, "--where=server=b"), [("lb", 4, 5, "")])
+        self.assertIn("has no label", self.refusal(text, "--component-label=pod"))
+        upgraded = answer(labelled("1100", version="1"), labelled("    0011", version="2"))
+        self.assertEqual(self.outages(upgraded), [("lb", 2, 6, "")])
+
     def test_gaps_are_neither_up_nor_down(self):
         text = answer(series("a", "0111100 0111    1110"), series("b", "1" * 20))
         self.assertEqual(self.outages(text), [("a", 0, 1, "start not seen"), ("a", 5, 9, ""),

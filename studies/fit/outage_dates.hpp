@@ -1,0 +1,21 @@
+// Chooses the start and end of outages in a table that has more than two columns of dates.
+#pragma once
+
+#include <vector>
+
+#include "studies/fit/roles.hpp"
+
+namespace nines {
+
+/// Replaces the first match of each name by a pair that belongs together ("Impact start", "Impact
+/// end"), and planned times by actual ones.
+void choose_outage_dates(const std::vector<CsvColumnProfile>& columns, ColumnIndicesByRole& roles);
+
+/// True for a column of dates or times of day, also if they are written in an unknown way.
+bool may_hold_points_in_time(const CsvColumnProfile& column);
+
+/// Names the columns that could be the start or end instead, and the options that decide.
+void warn_of_unused_times(const std::vector<CsvColumnProfile>& columns,
+                          const ColumnIndicesByRole& roles, Diagnostics& diagnostics);
+
+}  // namespace nines
