@@ -319,6 +319,20 @@ struct CompiledGroup {
     struct DoomedWrites {
       FluidId writes{};
       double share = 1.0;
+      /// They are doomed only while this variable has `doomed_value`; kNone: always.
+      VariableId condition = kNone<VariableId>;
+      int doomed_value = 0;
+      /// The time for which their holder has been down while others serve; kNone: it never is.
+      FluidId holder_away_s = kNone<FluidId>;
+
+      /// After a week, or most of a shorter run, the service has gone on without any of them.
+      double lost_if_run_ends(const StateView& state, double t_s) const {
+        if (condition != kNone<VariableId> && state.variable(condition) != doomed_value) return 0.0;
+        const bool is_away =
+            holder_away_s != kNone<FluidId> &&
+            state.observed_level(holder_away_s, t_s) > std::min(7 * 86'400.0, t_s / 2);
+        return (is_away ? 1.0 : share) * state.observed_level(writes, t_s);
+      }
     };
     std::vector<DoomedWrites> doomed = {};
     bool loses_split_writes = true;  ///< writes that reach only a former primary are lost

@@ -1,6 +1,7 @@
 #include "models/measures/summary_bytes.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <type_traits>
 
 #include "engine/base/bytes.hpp"
@@ -18,25 +19,26 @@ void check_format_version(std::uint64_t format_version) {
 struct SummaryWriter {
   ByteWriter& out;
   std::uint64_t format_version = kSummaryFormatVersion;  ///< read by each struct's `visit_fields`
+  std::vector<double>* numbers = nullptr;  ///< if set, it takes the doubles in place of `out`
   void operator()(const std::uint64_t& value) const { out.write_varint(value); }
   void operator()(const std::uint32_t& value) const { out.write_varint(value); }
-  void operator()(const double& value) const { out.write_double(value); }
+  void operator()(const double& value) const {
+    numbers != nullptr ? numbers->push_back(value) : out.write_double(value);
+  }
   void unstored(const QuantileSketch&) const {}
-  void maximum(double value) const { out.write_double(value); }
+  void maximum(double value) const { (*this)(value); }
   void operator()(const std::string& text) const { out.write_string(text); }
   void operator()(const BivariateRunSums& sums) const {
     out.write_varint(sums.runs_added);
     if (sums.runs_added == 0) return;
-    for (const double item : {sums.x, sums.y, sums.xx, sums.yy, sums.xy, sums.max_x}) {
-      out.write_double(item);
-    }
+    for (const double item : {sums.x, sums.y, sums.xx, sums.yy, sums.xy, sums.max_x}) (*this)(item);
   }
   void operator()(const QuantileSketch& sketch) const {
     out.write_varint(sketch.zero_count());
     const QuantileSketch::Bins bins = sketch.bins();
     out.write_varint(bins.size());
     if (sketch.count() == 0) return;
-    out.write_double(sketch.max_value());
+    (*this)(sketch.max_value());
     std::int64_t previous = 0;  // bin numbers are delta-coded, with the sign in the lowest bit
     for (const auto& [number, bin] : bins) {
       const std::int64_t delta = number - previous;
@@ -213,6 +215,22 @@ RunsSummary deserialize_summary(std::string_view bytes) {
   SummaryReader{in, format_version}(summary);
   in.expect_end();
   return summary;
+}
+
+bool are_equal_but_for_rounding(const RunsSummary& a, const RunsSummary& b) {
+  constexpr double kMaxRelativeError = 1e-10;
+  const auto split = [](const RunsSummary& summary) {
+    ByteWriter bytes;
+    std::vector<double> numbers;
+    SummaryWriter{bytes, kSummaryFormatVersion, &numbers}(summary);
+    return std::pair(bytes.take_bytes(), std::move(numbers));
+  };
+  const auto [bytes_a, numbers_a] = split(a);
+  const auto [bytes_b, numbers_b] = split(b);
+  return bytes_a == bytes_b && std::ranges::equal(numbers_a, numbers_b, [](double x, double y) {
+           return x == y ||
+                  std::fabs(x - y) <= kMaxRelativeError * std::min(std::fabs(x), std::fabs(y));
+         });
 }
 
 std::string ResponseDistributionEncoder::encode_unseen_distributions(

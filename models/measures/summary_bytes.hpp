@@ -20,6 +20,9 @@ std::string serialize_summary(const RunsSummary& summary);
 /// Throws std::runtime_error if `bytes` is not valid output of `serialize_summary`.
 RunsSummary deserialize_summary(std::string_view bytes);
 
+/// True if the summaries would be stored alike, but for rounding errors in their sums.
+bool are_equal_but_for_rounding(const RunsSummary& a, const RunsSummary& b);
+
 /// Serialises the response-time distributions that summaries refer to, each only once.
 class ResponseDistributionEncoder {
  public:

@@ -592,13 +592,16 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
                                         summary.services.front().extra_measure_sums);
 }
 
-void GroupAndSessionObserver::stop_counting(const ObserverRunView& snapshot, RunsSummary& summary) {
+void GroupAndSessionObserver::count_doomed_writes(const ObserverRunView& snapshot) {
   for (WriteLossTally& tally : write_tallies_) {
-    for (const auto& [writes, share] : tally.compiled->doomed) {
+    for (const auto& doomed : tally.compiled->doomed) {
       record_write_loss(tally, false, snapshot,
-                        share * snapshot.state.observed_level(writes, snapshot.time_s));
+                        doomed.lost_if_run_ends(snapshot.state, snapshot.time_s));
     }
   }
+}
+
+void GroupAndSessionObserver::stop_counting(const ObserverRunView& snapshot, RunsSummary& summary) {
   in_measurement_window_ = false;
   flush_failover_totals(snapshot.time_s, summary);
   for (InDoubtCommitTally& commits : commit_tallies_) {

@@ -29,6 +29,9 @@ class GroupAndSessionObserver final : public Observer {
            queue_tallies_.empty() && commit_tallies_.empty() && policy_measure_tallies_.empty();
   }
   void start_counting(const ObserverRunView& snapshot, std::uint32_t run);
+  /// Counts the losses that are still in the making at the horizon. Call it before
+  /// `stop_counting`, but not in steady state, where a run counts those of its warm-up instead.
+  void count_doomed_writes(const ObserverRunView& snapshot);
   /// Adds the totals of this run to `summary`.
   void stop_counting(const ObserverRunView& snapshot, RunsSummary& summary);
   /// Returns the acknowledged writes lost in the last finished run.

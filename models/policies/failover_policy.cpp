@@ -323,6 +323,8 @@ void add_failover_reaction(CompiledGroup& group, const PolicyInputs& inputs, con
   config.shard_primaries_vote = !inputs.reaches_shard_majority.empty();
   config.requires_quorum =
       spec.quorum.is(true) || inputs.witness != nullptr || config.shard_primaries_vote;
+  config.has_implicit_arbiter = !config.uses_fencing && spec.replication &&
+                                spec.replication->stream.mode.is(ReplicationMode::in_sync_set);
   config.restarts_on_step_down = spec.resets.is(true);
   config.priority_wins_split_brain = is_vrrp;
   config.advertises_despite_failures = detection.vrrp_tracked_modes.has_value();

@@ -39,19 +39,19 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
 }
 
 /// Returns a block's summary as it was stored before the costs of autoscaled members were itemised.
-std::string without_member_costs(RunsSummary summary) {
+RunsSummary without_member_costs(RunsSummary summary) {
   for (GroupSummary& group : summary.groups) {
     for (const char* key : {kMemberRunningCost, kMemberPurchases, kMemberPayments})
       group.extra_measure_sums.erase(key);
   }
-  return serialize_summary(summary);
+  return summary;
 }
 
-std::uint64_t event_count_of(const SerializedBlockResult& block) {
+std::optional<RunsSummary> summary_unless_corrupt(const SerializedBlockResult& block) {
   try {
-    return deserialize_summary(block.serialized_summary).event_count;
+    return deserialize_summary(block.serialized_summary);
   } catch (const std::runtime_error&) {
-    return 0;  // a corrupt block matches no replay anyway
+    return std::nullopt;
   }
 }
 
@@ -66,10 +66,13 @@ bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
         StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
     if (replayed.empty() || replayed.front().runs != stored.runs) return false;
     RunsSummary summary = deserialize_summary(replayed.front().serialized_summary);
-    // Another build may need more or fewer events for the same results.
-    summary.event_count = event_count_of(stored);
-    return serialize_summary(summary) == stored.serialized_summary ||
-           without_member_costs(std::move(summary)) == stored.serialized_summary;
+    const std::optional<RunsSummary> old = summary_unless_corrupt(stored);
+    // Blocks of an older byte format lack measures, and cannot be merged with new ones.
+    if (!old || serialize_summary(*old) != stored.serialized_summary) return false;
+    // Another build may need more or fewer events for the same results, or add in another order.
+    summary.event_count = old->event_count;
+    return are_equal_but_for_rounding(summary, *old) ||
+           are_equal_but_for_rounding(without_member_costs(std::move(summary)), *old);
   } catch (const InvalidDesignError&) {
     return false;
   }

@@ -5,6 +5,8 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "models/policies/quorum.hpp"
+#include "models/policies/quorum_dynamic.hpp"
 
 namespace nines {
 namespace {
@@ -157,6 +159,16 @@ FailureModelOmissions find_failure_model_omissions(const Topology& topology) {
   add_data_loss_omissions(topology, spots);
   spots.has_no_common_cause = !any_common_cause && !spots.groups_without_common_cause.empty();
   return spots;
+}
+
+bool has_leaderless_writes(const Topology& topology) {
+  const auto is_leaderless = [&](std::size_t g) {
+    const GroupSpec& spec = topology.groups[g].spec;
+    return spec.election && !elects_leader(spec) && !has_dynamic_quorum(spec);
+  };
+  return std::ranges::any_of(topology.services, [&](const TopologyService& service) {
+    return service.spec.writes_per_s() > 0 && std::ranges::any_of(service.groups(), is_leaderless);
+  });
 }
 
 }  // namespace nines

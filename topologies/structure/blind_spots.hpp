@@ -36,4 +36,8 @@ struct FailureModelOmissions {
 };
 FailureModelOmissions find_failure_model_omissions(const Topology& topology);
 
+/// True if a leaderless quorum group takes writes. Such stores usually let the last write win, so
+/// concurrent updates overwrite each other without any failure.
+bool has_leaderless_writes(const Topology& topology);
+
 }  // namespace nines

@@ -122,6 +122,8 @@ struct FailoverConfig {
   bool process_exit_skips_fencing = false;
   DistributionId fence_timeout = kNone<DistributionId>;  ///< spent on a level that does not work
   bool requires_quorum = false;
+  /// An arbiter grants the role, as with an in-sync set. It is taken to be where the clients are.
+  bool has_implicit_arbiter = false;
   /// When a split brain ends, the member with the higher priority stays active (VRRP).
   bool priority_wins_split_brain = false;
   /// With VRRP: a member whose service has failed may go on advertising, and so may be master.

@@ -72,6 +72,9 @@ class FailoverChoices : protected FailoverQueries {
       if (config_.uses_fencing && is_usable(state, active) &&
           state.variable(member.has_heard_peer) == 0)
         continue;
+      if (config_.has_implicit_arbiter && serves_clients(state, active) &&
+          !state.value(member.could_serve))
+        continue;
       const bool hears_active = config_.active_role_count == 1
                                     ? hears_active_member(state, member)
                                     : hears_heartbeats(state, member, active);

@@ -255,11 +255,13 @@ class QueueingCrew final : public Reaction {
     for (const TimerId timer : {job.notice_timer, job.diagnosis_timer}) {
       if (timer != kNone<TimerId>) context.cancel(timer);
     }
-    if (old_phase == IncidentPhase::awaiting_response) remove_from_queue(context, job_index);
+    // An interrupted repair can be ended from outside, as in a failure trial or in playback.
+    const bool is_queued =
+        old_phase == IncidentPhase::awaiting_response || old_phase == IncidentPhase::interrupted;
+    if (is_queued) remove_from_queue(context, job_index);
     set_phase(context, job, IncidentPhase::none);
     if (job.diagnosed != kNone<VariableId>) context.set(job.diagnosed, 0);
-    if (old_phase == IncidentPhase::unnoticed || old_phase == IncidentPhase::awaiting_response ||
-        old_phase == IncidentPhase::none)
+    if (is_queued || old_phase == IncidentPhase::unnoticed || old_phase == IncidentPhase::none)
       return;
     context.set(config_.busy_operator_count, context.variable(config_.busy_operator_count) - 1);
     if (!config_.response_timers.empty()) {

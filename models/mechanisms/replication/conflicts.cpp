@@ -18,9 +18,10 @@ class WriteConflictTracker final : public Reaction {
     const CompiledComponent* component = nullptr;
     SignalId has_data{};  ///< kNone: always
     VariableId has_unreplicated_writes{};
-    // The next three are kNone without a lag.
+    // The next four are kNone without a lag.
     FluidId unsent = kNone<FluidId>;
     FluidId stranded = kNone<FluidId>;
+    FluidId away_s = kNone<FluidId>;
     VariableId stranding = kNone<VariableId>;
   };
   struct Config {
@@ -132,6 +133,9 @@ class WriteConflictTracker final : public Reaction {
       stranding = kNotStranded;
     }
     context.set(member.stranding, stranding);
+    const bool is_away = stranding == kOvertaken && !primaries().is_usable(context, m);
+    if (!is_away && context.inflow_per_s(member.away_s) > 0) context.set_level(member.away_s, 0.0);
+    set_inflow(context, member.away_s, is_away ? 1.0 : 0.0);
     set_inflow(context, member.unsent, has_peer ? own_per_s : 0.0);
     set_inflow(context, member.stranded, has_peer ? 0.0 : own_per_s);
   }
@@ -158,8 +162,12 @@ void add_write_conflict_reaction(CompiledGroup& group, const PolicyInputs& input
     if (replication.has_lag()) {
       member.unsent = add_write_counter(prefix + "/unsent", model, config.lag);
       member.stranded = add_write_counter(prefix + "/stranded", model);
+      member.away_s = add_write_counter(prefix + "/seconds away", model);
       member.stranding =
           model.add_variable({prefix + "/stranding", 0, WriteConflictTracker::kOvertaken, 0});
+      group.replication_measures->doomed.push_back(
+          {member.stranded, *replication.conflicts, member.stranding,
+           WriteConflictTracker::kOvertaken, member.away_s});
     }
     config.members.push_back(member);
   }

@@ -156,35 +156,56 @@ class DurabilityTracker final : public Reaction {
     set_inflow(context, sender.unsent, rate_per_s);
   }
 
+  /// Loses `crashed_writes`, except for those that one of `keepers` got before it fell behind.
+  void lose_crashed_writes(ReactionContext& context, MemberSet keepers) const {
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      if ((keepers & member_bit(m)) == 0) continue;
+      context.raise_level(holders().lost(), config_.crashed_writes, config_.members[m].missed);
+      context.set_level(config_.crashed_writes, 0.0);
+      context.raise_level(config_.crashed_writes, holders().lost());
+      context.set_level(holders().lost(), 0.0);
+    }
+    context.raise_level(holders().lost(), config_.crashed_writes);
+    context.set_level(config_.crashed_writes, 0.0);
+    record_lost_writes(context);
+  }
   /// A leader that takes writes without any member that still has the unflushed ones overwrites
-  /// them.
+  /// them. It has the longest log of its voters (Ongaro and Ousterhout 2014, section 5.4.1).
   void resume_buffering(ReactionContext& context, MemberSet receivers) const {
     const auto intact = static_cast<MemberSet>(context.variable(config_.buffer_holders));
-    if (elects_leader() && (intact & receivers) == 0) {
-      context.raise_level(holders().lost(), config_.crashed_writes);
-      record_lost_writes(context);
-    }
+    const auto earlier = static_cast<MemberSet>(context.variable(config_.earlier_holders));
+    if (elects_leader() && (intact & receivers) == 0)
+      lose_crashed_writes(context, earlier & receivers);
     context.set_level(config_.crashed_writes, 0.0);
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      if ((receivers & ~intact & member_bit(m)) != 0)
+        context.set_level(config_.members[m].missed, 0.0);
+    }
     context.set(config_.buffer_holders, static_cast<int>(receivers));
+    context.set(config_.earlier_holders, static_cast<int>((earlier | intact) & ~receivers));
   }
   /// Loses the unflushed writes when the last member that has them crashes.
   void apply_crashes(ReactionContext& context) const {
+    const MemberSet uncrashed = members_where([&](std::size_t m) {
+      return has_data(context, m) &&
+             !has_lost_buffer(context, *config_.members[m].component, config_.write_buffer);
+    });
     const auto before = static_cast<MemberSet>(context.variable(config_.buffer_holders));
-    const MemberSet intact =
-        before & members_where([&](std::size_t m) {
-          return has_data(context, m) &&
-                 !has_lost_buffer(context, *config_.members[m].component, config_.write_buffer);
-        });
+    const MemberSet intact = before & uncrashed;
+    const MemberSet earlier =
+        static_cast<MemberSet>(context.variable(config_.earlier_holders)) & uncrashed;
     context.set(config_.buffer_holders, static_cast<int>(intact));
+    context.set(config_.earlier_holders, static_cast<int>(earlier));
     if (intact == before) return;
     context.set_level(config_.crashed_writes, 0.0);
-    if (intact != 0) return context.raise_level(config_.crashed_writes, config_.unflushed);
     // Destroyed writes are counted as such.
-    if ((before & members_with_data(context)) != 0) {
-      context.raise_level(holders().lost(), config_.unflushed);
-      record_lost_writes(context);
-    }
+    if (intact != 0 || (before & members_with_data(context)) != 0)
+      context.raise_level(config_.crashed_writes, config_.unflushed);
+    if (intact != 0) return;
     context.set_level(config_.unflushed, 0.0);
+    // With a leader, the loss depends on whether a member that fell behind is back for the
+    // election.
+    if (!elects_leader() || earlier == 0) lose_crashed_writes(context, earlier);
   }
 
   void apply_data_loss(ReactionContext& context) const {
@@ -321,6 +342,11 @@ class DurabilityTracker final : public Reaction {
     if (config_.disk_lag != kNone<DistributionId>) {
       set_inflow(context, config_.unflushed, rate_per_s);
       if (rate_per_s > 0) resume_buffering(context, sets.receivers);
+      for (std::size_t m = 0; m < member_count(); ++m) {
+        const bool is_behind = (static_cast<MemberSet>(context.variable(config_.earlier_holders)) &
+                                member_bit(m)) != 0;
+        set_inflow(context, config_.members[m].missed, is_behind ? rate_per_s : 0.0);
+      }
     }
     if (config_.lag == kNone<DistributionId>) return;
     // The leader takes all writes. Without one, every replica is equally likely to answer first.
@@ -382,6 +408,7 @@ DurabilityConfig prepare_durability(CompiledGroup& group, const GroupSpec& spec,
     member.has_data = model.nonzero_signal(tracked.has_data);
     member.usable = model.add_gate(prefix + "/has data", 2, {tracked.usable, member.has_data});
     member.conditions.push_back(member.has_data);
+    if (replication.has_disk_lag()) tracked.missed = add_write_counter(prefix + "/behind", model);
     if (!replication.has_lag()) continue;
     tracked.unsent = add_write_counter(prefix + "/not yet copied", model, config.lag);
     tracked.sends_to = model.add_bookkeeping_variable({prefix + "/sends to", 0, all_members, 0});
@@ -392,6 +419,8 @@ DurabilityConfig prepare_durability(CompiledGroup& group, const GroupSpec& spec,
     config.unflushed = add_write_counter(group.name + "/unflushed", model, config.disk_lag);
     config.crashed_writes = add_write_counter(group.name + "/lost from memory", model);
     config.buffer_holders = model.add_variable({group.name + "/buffered by", 0, all_members, 0});
+    config.earlier_holders =
+        model.add_variable({group.name + "/buffered earlier by", 0, all_members, 0});
   }
   config.resync_time = model.add_distribution(deterministic(replication.full_resync_s()));
   if (recovery) config.manual_quorum_recovery_time = model.add_distribution(*recovery);

@@ -33,6 +33,8 @@ struct DurabilityConfig {
     FluidId unsent = kNone<FluidId>;  ///< writes that it has acknowledged within the lag
     /// The `MemberSet` for which those writes are counted; 0: the member takes no writes.
     VariableId sends_to = kNone<VariableId>;
+    /// Writes acknowledged since it last was in `buffer_holders`; kNone without a disk lag.
+    FluidId missed = kNone<FluidId>;
   };
 
   std::vector<Member> members;
@@ -44,12 +46,14 @@ struct DurabilityConfig {
   DistributionId resync_time{};
   DistributionId lag = kNone<DistributionId>;
   int write_quorum = 1;  ///< votes that hold a write when it is acknowledged
-  // The next four are kNone if writes are on disk when they are acknowledged.
+  // The next five are kNone if writes are on disk when they are acknowledged.
   DistributionId disk_lag = kNone<DistributionId>;
   FluidId unflushed = kNone<FluidId>;
   FluidId crashed_writes = kNone<FluidId>;  ///< those that only `buffer_holders` still have
   /// The `MemberSet` that has the latest writes and has not crashed since it received them.
   VariableId buffer_holders = kNone<VariableId>;
+  /// The `MemberSet` that has fallen behind without crashing, and so keeps the earlier writes.
+  VariableId earlier_holders = kNone<VariableId>;
   WriteBuffer write_buffer = WriteBuffer::process;
   /// The members that take writes may lack some that others have acknowledged.
   bool acknowledges_early = false;

@@ -47,6 +47,7 @@ void ImpactAttribution::on_reward(const ObserverRunView& snapshot, MeasureId mea
 
 void ImpactAttribution::begin_trunk(Simulator& simulator, StartCondition start) {
   const ObserverRunView snapshot = simulator.snapshot();
+  state_ = &snapshot.state;
   counting_ = {.attribution_start_s =
                    start == StartCondition::equilibrium ? kAttributedToTrunk : snapshot.time_s};
   impaired_elements_.begin_run(snapshot.state);
@@ -77,6 +78,7 @@ void ImpactAttribution::begin_period(double t_s, double horizon_s) {
 void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& branch,
                                      CauseTime cause_time, double weight) {
   const ObserverRunView snapshot = branch.snapshot();
+  state_ = &snapshot.state;
   own_impacts_.clear();
   ledger_.cause_finder.on_run_begin();  // forgets the faults of the previous branch
   DCHECK(weight >= 0 && std::isfinite(weight), "a branch begins with the weight {}", weight);
@@ -91,6 +93,13 @@ void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& 
   outage_attribution_.copy_from(trunk.outage_attribution_, snapshot);
   request_attribution_.copy_from(trunk.request_attribution_);
   request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
+}
+
+void ImpactAttribution::follow_redrawn_repairs() {
+  if (const std::optional<CauseTime> dropped = episodes_.follow_redrawn_repairs()) {
+    outage_attribution_.forget_cause(*dropped);
+    request_attribution_.forget_cause(*dropped);
+  }
 }
 
 void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
@@ -116,7 +125,8 @@ void ImpactAttribution::set_weight(double t_s, double weight) {
 void ImpactAttribution::end_run(double t_s) {
   request_attribution_.accumulate_failed_requests(t_s);
   outage_attribution_.end_run(t_s);
-  loss_attribution_.end_run(t_s);
+  const bool is_steady_state = counting_.attribution_start_s == kAttributedToTrunk;
+  loss_attribution_.end_run(t_s, is_steady_state ? nullptr : state_);
 }
 
 bool ImpactAttribution::may_count_more_impact() const {

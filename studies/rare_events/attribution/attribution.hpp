@@ -27,6 +27,8 @@ class ImpactAttribution final : public Observer {
   /// Starts observing a branch that has just been copied from the trunk.
   void begin_branch(const ImpactAttribution& trunk, Simulator& branch, CauseTime cause_time,
                     double weight);
+  /// Call it once a branch has redrawn the repair times of the failures at which it begins.
+  void follow_redrawn_repairs();
   /// Updates the impaired elements and the impact totals. Call it after the events of each instant.
   void end_instant(const ObserverRunView& snapshot);
   /// Divides the weight of all later downtime and losses by `inverse_likelihood_ratio`, the factor
@@ -57,6 +59,7 @@ class ImpactAttribution final : public Observer {
 
  private:
   DowntimeAndLossLedger& ledger_;
+  const StateView* state_ = nullptr;  ///< the simulator that is being observed
   ImpactCountingState counting_;
   ImpairedElements impaired_elements_;
   RareDrawAftermathTracker episodes_;

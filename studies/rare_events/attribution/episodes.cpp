@@ -50,16 +50,30 @@ void RareDrawAftermathTracker::begin_run(const Simulator& simulator, double attr
     if (!random_sources_.is_failure_mode(event) ||
         !state().scheduled_events[element.impairment_type].is_pending())
       continue;
-    const ScheduledEvent& repair = state().scheduled_events[element.impairment_type];
     const std::uint32_t arrival = random_sources_.arrival_source(event);
-    const std::uint32_t tail = random_sources_.long_tail_source(repair.distribution);
     const bool is_rare = arrival != kNoSource && episode_rules_->by_random_source[arrival].is_rare;
-    const bool is_long =
-        tail != kNoSource && episode_rules_->by_random_source[tail].is_rare &&
-        repair.age_s + repair.remaining_s > episode_rules_->by_random_source[tail].tail_threshold_s;
-    if (is_rare || is_long)
-      episodes_.push_back({kCauseBeforeRunStart, is_rare ? arrival : tail, 0.0, {event}});
+    const std::uint32_t source =
+        is_rare ? arrival : rare_long_repair_source(element.impairment_type);
+    if (source != kNoSource) episodes_.push_back({kCauseBeforeRunStart, source, 0.0, {event}});
   }
+}
+
+/// Returns the source in whose rare tail the pending repair of `mode` lies, or kNoSource.
+std::uint32_t RareDrawAftermathTracker::rare_long_repair_source(std::uint32_t mode) const {
+  const ScheduledEvent& repair = state().scheduled_events[mode];
+  const std::uint32_t tail = random_sources_.long_tail_source(repair.distribution);
+  const bool is_long =
+      tail != kNoSource && episode_rules_->by_random_source[tail].is_rare &&
+      repair.age_s + repair.remaining_s > episode_rules_->by_random_source[tail].tail_threshold_s;
+  return is_long ? tail : kNoSource;
+}
+
+double RareDrawAftermathTracker::frequency_of_tail_per_run(std::uint32_t source,
+                                                           double drawn_s) const {
+  const Distribution& time = model_.distribution(random_sources_[source].distribution);
+  return episode_rules_->by_random_source[source].draws_per_run *
+         (random_sources_[source].tail == Tail::long_times ? time.survival(drawn_s)
+                                                           : time.cdf(drawn_s));
 }
 
 void RareDrawAftermathTracker::copy_from(const RareDrawAftermathTracker& trunk,
@@ -69,6 +83,35 @@ void RareDrawAftermathTracker::copy_from(const RareDrawAftermathTracker& trunk,
   episodes_ = trunk.episodes_;
   spare_orders_ = trunk.spare_orders_;
   current_instant_ = {};
+  events_scheduled_at_split_ = trunk.current_instant_.scheduled_events;
+}
+
+/// The branch counts the same either way. But its excursion is a trunk, which must leave the impact
+/// of a long repair to the branches that force one, and count that of any other repair.
+std::optional<CauseTime> RareDrawAftermathTracker::follow_redrawn_repairs() {
+  RareDrawEpisode long_repair{std::nextafter(state().now_s, kNever), kNoSource, 0.0,
+                              events_scheduled_at_split_};
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    const std::uint32_t mode = element.impairment_type;
+    if (element.cause_time != state().now_s ||
+        !random_sources_.is_failure_mode(EventSourceId(mode)))
+      continue;
+    long_repair.root_faults.push_back(EventSourceId(mode));
+    if (long_repair.source != kNoSource || state().mode_failed[mode] == 0 ||
+        !state().scheduled_events[mode].is_pending())
+      continue;
+    const std::uint32_t source = rare_long_repair_source(mode);
+    if (source == kNoSource || !random_sources_[source].is_repair_redrawn_in_branches) continue;
+    long_repair.source = source;
+    long_repair.frequency_per_run =
+        frequency_of_tail_per_run(source, state().scheduled_events[mode].remaining_s);
+  }
+  const bool had_episode = std::erase_if(episodes_, [&](const RareDrawEpisode& episode) {
+                             return episode.cause_time == long_repair.cause_time;
+                           }) > 0;
+  if (long_repair.source != kNoSource) episodes_.push_back(long_repair);
+  return had_episode && long_repair.source == kNoSource ? std::optional(long_repair.cause_time)
+                                                        : std::nullopt;
 }
 
 // ---- During an instant -------------------------------------------------------------------------
@@ -149,12 +192,8 @@ double RareDrawAftermathTracker::override_duration_s(const DrawContext& site,
       !(random_sources_.is_failure_mode(site.event_source) &&
         find_episode_with(site.event_source) != nullptr);
   if (opens_episode) {
-    const Distribution& time = model_.distribution(distribution);
-    const double frequency_per_run =
-        episode_rules_->by_random_source[source].draws_per_run *
-        (random_sources_[source].tail == Tail::long_times ? time.survival(drawn_s)
-                                                          : time.cdf(drawn_s));
-    open_episode({source, current_instant_.draw_count}, frequency_per_run, site.root_cause);
+    open_episode({source, current_instant_.draw_count}, frequency_of_tail_per_run(source, drawn_s),
+                 site.root_cause);
   }
   if (!has_event) return drawn_s;
   const std::uint32_t stock = spare_stock_by_event_[index(site.event_source)];

@@ -55,6 +55,10 @@ class RareDrawAftermathTracker final : public DrawHook {
   void begin_run(const Simulator& simulator, double attribution_start_s);
   void copy_from(const RareDrawAftermathTracker& trunk, const Simulator& simulator);
 
+  /// Opens or drops the episode of a long repair, in a branch that has just redrawn the repair
+  /// times of its failures. Returns the cause time of an episode that was dropped.
+  std::optional<CauseTime> follow_redrawn_repairs();
+
   void on_event_begin(double now_s, EventSourceId event) override;
   double override_duration_s(const DrawContext& site, DistributionId distribution,
                              double drawn_s) override;
@@ -143,6 +147,8 @@ class RareDrawAftermathTracker final : public DrawHook {
   // NOLINTEND(bugprone-exception-escape)
   const State& state() const { return simulator_->current_state(); }
   bool is_pending(EventSourceId event) const;
+  std::uint32_t rare_long_repair_source(std::uint32_t mode) const;
+  double frequency_of_tail_per_run(std::uint32_t source, double drawn_s) const;
   const RareDrawEpisode* find_episode_with(EventSourceId event) const;
   bool can_open_episode(std::uint32_t source) const;
   void open_episode(EpisodeOpeningDraw first_draw, double frequency_per_run,
@@ -163,6 +169,7 @@ class RareDrawAftermathTracker final : public DrawHook {
   std::vector<RareDrawEpisode> episodes_;
   std::vector<SpareOrder> spare_orders_;
   InstantState current_instant_;
+  EventIdList events_scheduled_at_split_;
 };
 
 }  // namespace nines

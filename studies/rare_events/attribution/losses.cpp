@@ -177,9 +177,14 @@ void DataLossAttribution::end_instant(double t_s) {
   }
 }
 
-void DataLossAttribution::end_run(double t_s) {
-  for (GroupLossState& group : groups_)
+void DataLossAttribution::end_run(double t_s, const StateView* state) {
+  for (GroupLossState& group : groups_) {
+    group.root_fault = kNone<EventSourceId>;
     group.lost_writes = group.write_history.split_brain_writes(t_s);
+    if (state == nullptr) continue;
+    for (const auto& doomed : group.compiled->replication_measures->doomed)
+      group.lost_writes += doomed.lost_if_run_ends(*state, t_s);
+  }
   end_instant(t_s);
 }
 

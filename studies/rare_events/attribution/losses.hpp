@@ -24,8 +24,9 @@ class DataLossAttribution {
   void copy_from(const DataLossAttribution& trunk);
   /// Counts the data losses of this instant. Call it before recovered elements are removed.
   void end_instant(double t_s);
-  /// Counts the writes of a split brain that is still unresolved at the horizon as lost.
-  void end_run(double t_s);
+  /// Counts the writes of a split brain that is still unresolved at the horizon as lost. So do the
+  /// doomed writes in `state`, unless that is null.
+  void end_run(double t_s, const StateView* state);
   /// Returns whether a loss may yet be blamed on this branch's failure, even after its repair.
   bool may_count_later_loss() const;
 

@@ -85,6 +85,12 @@ void OutageAttribution::copy_from(const OutageAttribution& trunk, const Observer
   }
 }
 
+void OutageAttribution::forget_cause(CauseTime cause_time) {
+  for (Outage& outage : open_outages_) {
+    if (outage.cause_time == cause_time) outage.cause_time = kAttributedToTrunk;
+  }
+}
+
 void OutageAttribution::open_outage(Outage outage) {
   outage_by_service_[outage.service] = static_cast<std::uint32_t>(open_outages_.size());
   open_outages_.push_back(std::move(outage));

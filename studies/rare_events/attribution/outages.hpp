@@ -28,6 +28,8 @@ class OutageAttribution {
   /// Restarts the counting of outages at `t_s`, the end of the warm-up.
   void restart_counting(double t_s);
   void copy_from(const OutageAttribution& trunk, const ObserverRunView& snapshot);
+  /// Returns the outages of this cause to the trunk.
+  void forget_cause(CauseTime cause_time);
   /// Opens and ends this instant's outages.
   void end_instant(const ObserverRunView& snapshot);
   /// Adds the downtime up to `t_s` to the ledger. Call it before the sampling weight changes.

@@ -64,6 +64,12 @@ void FailedRequestAttribution::reset_cause_times() {
     load.first_cause_time = kAttributedToTrunk;
 }
 
+void FailedRequestAttribution::forget_cause(CauseTime cause_time) {
+  for (FailingRequests& load : failing_requests_by_service_) {
+    if (load.first_cause_time == cause_time) load.first_cause_time = kAttributedToTrunk;
+  }
+}
+
 CauseTime FailedRequestAttribution::cause_time_while_service_up(FailingRequests& load,
                                                                 bool has_started_failing) {
   const std::size_t impact_index = ledger_.impact_indexer.failed_requests_index(load.service);

@@ -28,6 +28,8 @@ class FailedRequestAttribution {
   /// Adds failed requests up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_failed_requests(double t_s);
   void reset_cause_times();
+  /// Returns the failing requests of this cause to the trunk.
+  void forget_cause(CauseTime cause_time);
   /// Returns whether requests are failing that are, or may again be, blamed on this branch's cause.
   bool may_count_failed_requests() const;
   bool has_failing_requests() const;

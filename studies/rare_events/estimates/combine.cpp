@@ -114,7 +114,7 @@ bool choose_estimator(const System& system, const CampaignOutcome& outcome,
   };
   std::vector<std::pair<const DowntimeOrLossMetric*, SamplingWarning>> disagreements;
   for (const DowntimeOrLossMetric& metric : related) {
-    if (!uses_branches && is_above_plain(metric) &&
+    if (is_above_plain(metric) &&
         !is_legacy_block_without_forced_draws(*outcome.rare_event_summary)) {
       const double share = 1.0 - metric.estimate_in(separate.plain).value /
                                      metric.estimate_in(separate.from_rare_events).value;

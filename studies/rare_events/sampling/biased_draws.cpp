@@ -100,6 +100,7 @@ void ImportanceSamplingDrawHook::begin_after_impairment(std::uint64_t seed) {
     branch_simulator_.set_remaining_time(
         event, draw_long_repair_s(FailureModeId(element.impairment_type)));
   }
+  attribution_.follow_redrawn_repairs();
   for (const RareDrawAftermathTracker::SpareOrder& order : attribution_.episodes().spare_orders()) {
     if (order.cause_time == attribution_.counted_cause_time()) redraw_first_resupply(order);
   }

@@ -352,6 +352,7 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   if (blind_spots.has_no_replicated_data_loss) {
     risks.push_back(i18n("deletion or corruption that reaches all replicas"));
   }
+  if (has_leaderless_writes(topology)) risks.push_back(i18n("overwritten concurrent updates"));
   // The author of a topology with any planned work has thought of the others; an import has not.
   if (context.is_import() || (!events.has_bad_releases && !events.has_maintenance)) {
     if (!events.has_maintenance) risks.push_back(i18n("maintenance"));

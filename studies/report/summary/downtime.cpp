@@ -7,6 +7,7 @@
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
+#include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {
 namespace {
@@ -203,7 +204,10 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   if (losses.empty()) {
     if (context.is_import()) return {};  // an import does not model the data of every component
     return {{.label = label,
-             .text = context.i18n("none: no group in this model can lose writes"),
+             .text = has_leaderless_writes(context.report.topology)
+                         ? context.i18n(
+                               "none to failures, but concurrent updates may overwrite each other")
+                         : context.i18n("none: no group in this model can lose writes"),
              .dispensability = 2}};
   }
   sort_stably(losses, std::greater<>(), [](const auto& entry) {

@@ -209,6 +209,7 @@ TEST(GeneratedReplication, AccountsForEveryWrite) {
     summary.groups.resize(system->groups.size());
     summary.services.resize(system->services.size());
     outages.stop_counting(simulator.snapshot());
+    tally.count_doomed_writes(simulator.snapshot());
     tally.stop_counting(simulator.snapshot(), summary);
     simulator.end_run();
 

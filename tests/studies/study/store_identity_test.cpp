@@ -75,7 +75,7 @@ TEST_F(StoreIdentity, PrintsNoControlCharacterOfAFactorName) {
   EXPECT_EQ(text.find('\x1b'), std::string::npos);
 }
 
-TEST_F(StoreIdentity, KeepsABlockThatDiffersOnlyInItsNumberOfEvents) {
+TEST_F(StoreIdentity, KeepsABlockThatDiffersOnlyInItsNumberOfEventsOrByRounding) {
   ASSERT_EQ(run("study run").exit_code, 0);
   const auto archives_after = [&](const auto& edit) {
     {
@@ -91,6 +91,12 @@ TEST_F(StoreIdentity, KeepsABlockThatDiffersOnlyInItsNumberOfEvents) {
     return Store::open(folder_ / "a.db", Store::Access::read).archive_numbers().size();
   };
   EXPECT_EQ(archives_after([](RunsSummary& s) { ++s.event_count; }), 0U);
+  const auto round_otherwise = [](RunsSummary& s) {
+    double& downtime_s = s.services[0].downtime_and_outage_sums.x;
+    ASSERT_GT(downtime_s, 0.0);
+    downtime_s *= 1.0 + 1e-14;
+  };
+  EXPECT_EQ(archives_after(round_otherwise), 0U);
   EXPECT_EQ(archives_after([](RunsSummary& s) { ++s.services[0].downtime_and_outage_sums.x; }), 1U);
 }
 

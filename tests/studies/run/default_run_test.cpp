@@ -1,0 +1,124 @@
+// Tests the default `nines run` on mechanisms whose right figure follows from a short calculation.
+#include "tests/support/program_json.hpp"
+
+namespace nines::test::default_run_test {
+namespace {
+
+double downtime_s(const std::string& command, const std::string& yaml,
+                  const std::string& options = "") {
+  return services_in_result(command, yaml, options)["s"]["downtime_per_year_s"]["value"];
+}
+
+TEST(DefaultRun, SamplesTheRepairsOfAPreemptiveCrew) {
+  const std::string yaml = R"(crews: {ops: {size: 1, discipline: preemptive}}
+components:
+  users: {kind: client}
+  a: {kind: node, failures: {f: {mttf: 60d, mttr: 2d, repair: {crew: ops, priority: 1}}}}
+  b: {kind: node, failures: {f: {mttf: 90d, mttr: 1d, repair: {crew: ops, priority: 2}}}}
+  c: {kind: node, failures: {f: {mttf: 120d, mttr: 12h, repair: {crew: ops, priority: 3}}}}
+groups: {g: {policy: active_active, members: [a, b, c], min_healthy: 2}}
+services: {s: {from: users, through: g}}
+)";
+  EXPECT_NEAR(downtime_s("run", yaml) / downtime_s("solve", yaml), 1.0, 0.08);
+}
+
+/// A cut outlasts the battery with probability 0.88 %, by 3.4 min on average, and the server then
+/// restarts for 20 min: 365 / 90 × 0.88 % × 23.4 min = 50 s.
+TEST(DefaultRun, CountsTheRestartAfterAnEmptyBatteryOnce) {
+  const std::string yaml = R"(domains:
+  mains: {failures: {cut: {mttf: 90d, time_to_repair: lognormal(median=4min p95=10min)}}}
+  ups: {depends_on: mains, ride_through: 15min, recharge: 12h}
+components: {users: {kind: client}, a: {kind: node, domain: ups, restart: 20min, failures: {}}}
+groups: {g: {policy: active_active, members: a}}
+services: {s: {from: users, through: g}}
+)";
+  double sum_s = 0.0;
+  for (const char* seed : {"1", "2", "3", "4"})
+    sum_s += downtime_s("run", yaml, std::string("--seed ") + seed);
+  EXPECT_NEAR(sum_s / 4, 50.5, 4.0);
+}
+
+TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
+  const CommandResult result = run_on_topology("run", R"(components:
+  users: {kind: client}
+  db-[1..2]: {kind: node, failures: {}}
+groups:
+  g: {policy: multi_primary, members: db-*, detection: health_check,
+      replication: {conflicts: 2 %, lag: 2s}}
+services: {s: {from: users, through: g, workload: {writes: 100/s}}}
+faults: [{of: db-1, when: {at: 10d}, effect: silent, for: 2y}]
+objectives: {rpo: 0 writes}
+)",
+                                               "--check --strict --json");
+  EXPECT_EQ(result.exit_code, 1);
+  const double lost =
+      nlohmann::json::parse(result.stdout_text)["groups"]["g"]["lost_writes_per_year"]["value"];
+  EXPECT_NEAR(lost, 2.0 * 50, 5.0);
+}
+
+TEST(DefaultRun, WritesOnAMasterThatIsOnlyBeingRepairedAreNotLost) {
+  EXPECT_EQ(run_on_topology("run", R"(components:
+  users: {kind: client}
+  db-[1..2]: {kind: node, failures: {f: {mttf: 30d, time_to_repair: 1d}}}
+groups:
+  g: {policy: multi_primary, members: db-*, detection: perfect,
+      replication: {conflicts: 0 %, lag: 2s}}
+services: {s: {from: users, through: g, workload: {writes: 10/s}}}
+objectives: {rpo: 0 writes}
+)",
+                            "--runs 1000 --check 99%")
+                .exit_code,
+            0);
+}
+
+TEST(DefaultRun, AStandbyThatReachesNobodyLeavesThePrimaryAlone) {
+  EXPECT_LT(downtime_s("run", R"(components:
+  users: {kind: client}
+  sw-[1..2]: {kind: switch, failures: {}}
+  db-[1..2]: {kind: node, failures: {}}
+links:
+  access: {between: [users, sw-*]}
+  l-1: {between: [sw-1, db-1]}
+  l-2: {between: [sw-2, db-2]}
+  trunk: {between: [sw-1, sw-2]}
+groups:
+  g: {policy: primary_replica, members: db-*, detection: heartbeat, failover: 30s,
+      replication: {mode: in_sync_set}}
+services: {s: {from: users, through: g, workload: {writes: 200/s}}}
+faults: [{of: sw-2, when: {at: 1h}, for: 2h}]
+)"),
+            30.0);
+}
+
+/// n-1 hangs for the last 14 s before n-3 loses its page cache, so it lacks only those writes.
+TEST(DefaultRun, APausedVoterKeepsTheWritesThatItHad) {
+  const CommandResult result = run_on_topology("run", R"(components:
+  users: {kind: client}
+  n-[1..3]: {kind: node}
+groups: {g: {policy: quorum, members: n-*, replication: {disk_lag: 2min, buffered_in: page_cache}}}
+services: {s: {from: users, through: g, workload: {writes: 100/s}}}
+faults:
+  - {of: n-1, effect: hang, when: {at: 130s}, for: 15s}
+  - {of: n-3, effect: silent, when: {at: 144s}, for: 2s}
+  - {of: n-2, effect: hang, when: {at: 144.5s}, for: 20s}
+)",
+                                               "--runs 64 --json");
+  const double lost =
+      nlohmann::json::parse(result.stdout_text)["groups"]["g"]["lost_writes_per_year"]["value"];
+  EXPECT_GT(lost, 1'000);
+  EXPECT_LE(lost, 1'400);
+}
+
+TEST(DefaultRun, ALeaderlessGroupDoesNotClaimToKeepEveryUpdate) {
+  const CommandResult result = run_on_topology("run", R"(components:
+  users: {kind: client}
+  n-[1..3]: {kind: node, failures: {f: {mttf: 30d, mttr: 4h}}}
+groups: {g: {policy: quorum, members: n-*, election: none}}
+services: {s: {from: users, through: g, workload: {writes: 100/s}}}
+)",
+                                               "--runs 64");
+  EXPECT_NE(result.stdout_text.find("overwr"), std::string::npos) << result.stdout_text;
+}
+
+}  // namespace
+}  // namespace nines::test::default_run_test
