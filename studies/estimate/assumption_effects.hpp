@@ -28,6 +28,7 @@ struct TypicalServiceFigures {
 
   bool has_more_downtime() const { return downtime_s.has_grown_by(1.0); }
   bool fails_more_requests() const { return failed_request_time_s.has_grown_by(1.0); }
+  bool has_more_outages() const { return has_more_downtime() || fails_more_requests(); }
   bool loses_more_writes() const {
     return lost_writes.has_grown_by(0.0) || write_loss_events.has_grown_by(0.0);
   }
@@ -37,6 +38,7 @@ struct CheckedAssumption : Assumption {
   // True if it is behind a notable share of the growth, however small that is.
   bool hides_outages = false;  ///< of downtime or failed requests
   bool hides_losses = false;
+  bool is_quoted = false;  ///< its typical values are among those of `quoted_services`
 };
 
 struct AssumptionEffects {
@@ -44,6 +46,8 @@ struct AssumptionEffects {
   /// The top-level services; empty if no assumption has typical values, or no run finished.
   std::vector<TypicalServiceFigures> services = {};
   std::uint64_t runs = 0;
+  /// The same with only the typical values that explain a notable growth; empty without one.
+  std::vector<TypicalServiceFigures> quoted_services = {};
 };
 
 }  // namespace nines

@@ -118,6 +118,7 @@ class PlainRunWorker final : public BlockWorker {
     }
     if (is_sampled) state_observer_->stop_counting(simulator_.snapshot(), block_totals_);
     outage_observer_.stop_counting(simulator_.snapshot());
+    if (!campaign_.steady_state) tally_observer_.count_doomed_writes(simulator_.snapshot());
     tally_observer_.stop_counting(simulator_.snapshot(), block_totals_);
     if (!cost_meter_.has_nothing_to_price()) {
       cost_meter_.stop_counting(simulator_.current_state(),
@@ -382,7 +383,14 @@ void wait_for_slow_state_changes(const System& system, const Campaign& campaign,
     return kFirstTime_s * std::exp2(static_cast<double>(step));
   };
   Simulator simulator(model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
+  std::optional<double> limit_s = campaign.time_limit_s;
+  if (limit_s) *limit_s *= 0.1;
+  const CancellationWatchdog deadline(campaign.interrupted, limit_s);
   for (std::uint32_t run = 0; run < runs; ++run) {
+    if (deadline.cancelled()) {
+      warm_up.transient_end_found = false;
+      return;
+    }
     simulator.begin_run(kFirstPilotRunNumber + run);
     for (std::size_t step = 0; step < counts.size(); ++step) {
       counts[step] = average_state_counts(model, counters, time_s(step),
@@ -642,6 +650,7 @@ WarmUp check_campaign_and_find_warm_up(const System& system, const Campaign& cam
         "--steady-state: the topology has scripted faults, one-off events or load growth, so there "
         "is no steady state");
   }
+  if (campaign.known_warm_up) return *campaign.known_warm_up;
   return campaign.steady_state ? find_warm_up(system, campaign) : WarmUp{};
 }
 

@@ -32,6 +32,15 @@ inline bool samples_rare_events(Sampling sampling) {
   return sampling == Sampling::with_rare_events || sampling == Sampling::as_needed;
 }
 
+/// The warm-up period, which keeps the initial transient out of a steady-state estimate.
+struct WarmUp {
+  /// True if all components start in steady state, so no warm-up is needed.
+  bool starts_in_equilibrium = true;
+  double length_s = 0.0;  ///< discarded from the start of every run
+  /// False if the pilot runs ended before the transient did; the warm-up is then half their length.
+  bool transient_end_found = true;
+};
+
 struct Campaign {
   Sampling sampling = Sampling::fixed_run_count;
   std::uint64_t runs = 10'000;
@@ -41,6 +50,8 @@ struct Campaign {
   bool steady_state = false;
   /// Approximate number of events that pilot runs may simulate to find the warm-up length.
   double pilot_event_budget = 5e6;
+  /// If set, it replaces the pilot runs, so that variants of one system get the same warm-up.
+  std::optional<WarmUp> known_warm_up;
   MeasureOptions measure_options;
   /// Stop once the confidence interval's half-width is at most this fraction of the estimate.
   std::optional<double> precision;
@@ -63,15 +74,6 @@ struct Campaign {
   /// Whether `simulate` and `compare_designs` also call `check_assumptions`.
   bool checks_assumptions = false;
   const std::atomic<bool>* interrupted = nullptr;
-};
-
-/// The warm-up period, which keeps the initial transient out of a steady-state estimate.
-struct WarmUp {
-  /// True if all components start in steady state, so no warm-up is needed.
-  bool starts_in_equilibrium = true;
-  double length_s = 0.0;  ///< discarded from the start of every run
-  /// False if the pilot runs ended before the transient did; the warm-up is then half their length.
-  bool transient_end_found = true;
 };
 
 struct BranchPlan;

@@ -1,13 +1,18 @@
 #include "studies/run/assumption_check.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <numeric>
+#include <set>
 
+#include "engine/base/deadline.hpp"
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
@@ -21,144 +26,155 @@ constexpr double kMinShareOfGrowth = 0.1;
 
 /// The same runs of a topology, as written and with typical values.
 struct PairedEstimates {
-  Estimates as_written;
-  Estimates typical;
+  const Estimates& as_written;
+  const Estimates& typical;
 };
 
-/// Attributes the growth of each cause to the assumptions that can explain it.
-class GrowthAttribution {
+/// How much each component and group adds to one kind of harm, by name.
+struct HarmGrowth {
+  double total = 0.0;
+  std::map<std::string, double> by_subject;
+};
+
+/// Leaves out the services that are not in `counted`.
+void add_outages(const Estimates& estimates, double sign, const std::set<std::string>& counted,
+                 HarmGrowth& growth) {
+  const auto add = [&](const std::vector<CauseShare>& shares, double total_s) {
+    for (const CauseShare& set : shares) {
+      for (const Cause& cause : set.causes)
+        growth.by_subject[cause.subject] += set.share.value * total_s;
+    }
+  };
+  for (const ServiceEstimates& service : estimates.services) {
+    if (!counted.contains(service.name)) continue;
+    const double down_s = sign * service.downtime_per_year_s.value;
+    const double requests_s = sign * failed_request_time_per_year_s(service).value;
+    growth.total += down_s + requests_s;
+    add(service.downtime_by_cut_set, down_s);
+    add(service.minor_shares.downtime_by_cut_set, down_s);
+    add(service.failed_requests_by_cause, requests_s);
+    add(service.minor_shares.failed_requests_by_cause, requests_s);
+  }
+}
+
+void add_losses(const Estimates& estimates, double sign, HarmGrowth& growth) {
+  for (const GroupEstimates& group : estimates.groups) {
+    if (!group.losses) continue;
+    const LossEstimates& losses = *group.losses;
+    const double lost = sign * (losses.has_write_rate ? losses.lost_writes_per_year.value
+                                                      : losses.write_loss_events_per_year.value);
+    growth.total += lost;
+    growth.by_subject[group.name] += lost;
+  }
+}
+using AddHarm = std::function<void(const Estimates&, double sign, HarmGrowth&)>;
+
+/// Indices of assumptions, in ascending order.
+using AssumptionSet = std::vector<std::size_t>;
+
+/// Repeats the same plain runs with the typical values of different assumptions.
+class TypicalRuns {
  public:
-  explicit GrowthAttribution(const std::vector<CheckedAssumption>& assumptions)
-      : assumptions_(assumptions), outages_s_(assumptions.size()), losses_(assumptions.size()) {
-    for (std::size_t a = 0; a < assumptions.size(); ++a) {
-      if (!assumptions[a].has_typical_values()) continue;
-      for (const std::string& name : assumptions[a].affected_names) by_name_.emplace(name, a);
-    }
+  TypicalRuns(const Topology& topology, const std::vector<Assumption>& assumptions,
+              const Campaign& campaign)
+      : topology_(topology), assumptions_(assumptions), campaign_(campaign) {}
+
+  Topology topology_with(const AssumptionSet& set) const {
+    std::vector<Assumption> chosen;
+    for (const std::size_t a : set) chosen.push_back(assumptions_[a]);
+    return with_typical_values(topology_, chosen);
+  }
+  std::uint64_t runs() const { return campaign_.runs; }
+
+  /// Returns nullopt if the runs were stopped. The first call decides how many runs there are.
+  std::optional<PairedEstimates> pair(const AssumptionSet& set) {
+    const Estimates* const typical = estimates_with(set);
+    const Estimates* const as_written = typical != nullptr ? estimates_with({}) : nullptr;
+    if (as_written == nullptr) return std::nullopt;
+    return PairedEstimates{*as_written, *typical};
   }
 
-  void add(const PairedEstimates& pair) {
-    for (const auto& [estimates, sign] :
-         {std::pair(&pair.typical, 1.0), {&pair.as_written, -1.0}}) {
-      for (const ServiceEstimates& service : estimates->services) {
-        if (!service.parent_service_index) add_causes(service, sign);
+  /// Returns the assumptions in `all` that cause the growth of a harm; all of them if the runs
+  /// cannot tell. `growth_by_entry` receives what the subjects of each add to the harm.
+  AssumptionSet explain(AssumptionSet all, const AddHarm& add_harm,
+                        std::vector<double>& growth_by_entry) {
+    const HarmGrowth growth = growth_with(all, add_harm);
+    if (!(growth.total > 0)) return all;
+    const auto explains = [&](const AssumptionSet& set, double tolerance) {
+      return growth_with(set, add_harm).total > (1.0 - tolerance) * growth.total;
+    };
+    std::map<const Idealisation*, double> largest;
+    std::vector<const Idealisation*> idealisations;
+    for (const std::size_t a : all) {
+      for (const std::string& name : assumptions_[a].affected_names) {
+        const auto found = growth.by_subject.find(name);
+        if (found != growth.by_subject.end()) growth_by_entry[a] += std::max(0.0, found->second);
       }
-      for (const GroupEstimates& group : estimates->groups) {
-        if (!group.losses) continue;
-        const LossEstimates& losses = *group.losses;
-        const double events = losses.write_loss_events_per_year.value;
-        credit(group.name, HiddenHarm::lost_writes,
-               sign * (losses.has_write_rate ? losses.lost_writes_per_year.value : events),
-               losses_);
-      }
+      double& most = largest[assumptions_[a].idealisation];
+      most = std::max(most, growth_by_entry[a]);
+      add_unique(idealisations, assumptions_[a].idealisation);
     }
-  }
-
-  std::vector<CheckedAssumption> ranked() const {
-    std::vector<CheckedAssumption> all = assumptions_;
-    mark_notable(outages_s_, &CheckedAssumption::hides_outages, all);
-    mark_notable(losses_, &CheckedAssumption::hides_losses, all);
-    std::vector<std::size_t> order(all.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    sort_stably(order, std::greater<>(), [&](std::size_t a) { return outages_s_[a]; });
-    std::vector<CheckedAssumption> sorted;
-    for (const std::size_t a : order) sorted.push_back(std::move(all[a]));
-    return sorted;
+    for (const Idealisation* const idealisation : idealisations) {
+      AssumptionSet others = all;
+      std::erase_if(others, [&](auto a) { return assumptions_[a].idealisation == idealisation; });
+      if (explains(others, kMinShareOfGrowth)) all = std::move(others);
+    }
+    AssumptionSet major = all;
+    std::erase_if(major, [&](std::size_t a) {
+      return growth_by_entry[a] < kMinShareOfGrowth * largest[assumptions_[a].idealisation];
+    });
+    return explains(major, 2 * kMinShareOfGrowth) ? major : all;
   }
 
  private:
-  static HiddenHarm harm_of(const Cause& cause) {
-    if (cause.kind != Cause::Kind::phase) return HiddenHarm::failures;
-    return cause.phase == DowntimePhase::failback         ? HiddenHarm::failback_time
-           : cause.phase == DowntimePhase::start          ? HiddenHarm::start_time
-           : cause.phase == DowntimePhase::newest_replica ? HiddenHarm::lost_writes
-                                                          : HiddenHarm::failover_time;
+  const Estimates* estimates_with(const AssumptionSet& set) {
+    if (const auto known = estimates_.find(set); known != estimates_.end()) return &known->second;
+    if (*campaign_.interrupted) return nullptr;
+    const Topology typical = topology_with(set);
+    const auto system = compile(typical, campaign_.distribution_form);
+    const RunsSummary summary = run_campaign(*system, campaign_).summary;
+    if (estimates_.empty() && summary.runs > 0) campaign_.runs = summary.runs;
+    campaign_.time_limit_s.reset();
+    if (summary.runs != campaign_.runs) return nullptr;
+    return &(estimates_[set] = estimate(*system, campaign_, summary, EstimateDetail::with_causes));
+  }
+  HarmGrowth growth_with(const AssumptionSet& set, const AddHarm& add_harm) {
+    HarmGrowth growth;
+    if (const std::optional<PairedEstimates> both = pair(set)) {
+      add_harm(both->typical, 1.0, growth);
+      add_harm(both->as_written, -1.0, growth);
+    }
+    return growth;
   }
 
-  void add_causes(const ServiceEstimates& service, double sign) {
-    const double down_s = sign * service.downtime_per_year_s.value;
-    for (const auto* sets :
-         {&service.downtime_by_cut_set, &service.minor_shares.downtime_by_cut_set}) {
-      for (const CauseShare& set : *sets) {
-        for (const Cause& cause : set.causes) {
-          const double seconds = set.share.value * down_s;
-          if (!credit(cause.subject, harm_of(cause), seconds, outages_s_))
-            credit(cause.subject, HiddenHarm::failed_requests, seconds, outages_s_);
-        }
-      }
-    }
-    // Of the requests that fail while the service is up, only the trigger is known.
-    const double requests_s = sign * failed_request_time_per_year_s(service).value;
-    const auto add_triggers = [&](const std::vector<CauseShare>& triggers, double total_s) {
-      for (const CauseShare& trigger : triggers) {
-        for (const HiddenHarm harm : {HiddenHarm::failed_requests, HiddenHarm::failures})
-          credit(trigger.causes.front().subject, harm, trigger.share.value * total_s, outages_s_);
-      }
-    };
-    if (!service.request_availability) return;
-    add_triggers(service.failed_requests_by_cause, requests_s);
-    add_triggers(service.minor_shares.failed_requests_by_cause, requests_s);
-    add_triggers(service.downtime_by_cause, -down_s);
-    add_triggers(service.minor_shares.downtime_by_cause, -down_s);
-  }
-
-  /// Returns false if no assumption about `name` hides `harm`.
-  bool credit(const std::string& name, HiddenHarm harm, double amount,
-              std::vector<double>& growth) const {
-    bool is_credited = false;
-    for (auto [it, end] = by_name_.equal_range(name); it != end; ++it) {
-      if (assumptions_[it->second].idealisation->harm != harm) continue;
-      growth[it->second] += amount;
-      is_credited = true;
-    }
-    return is_credited;
-  }
-
-  /// If no cause explains any growth, every assumption that could be behind it is marked.
-  void mark_notable(const std::vector<double>& growth, bool CheckedAssumption::*is_notable,
-                    std::vector<CheckedAssumption>& all) const {
-    struct Sum {
-      double total = 0.0;
-      double largest = 0.0;
-    };
-    std::map<const Idealisation*, Sum> sums;
-    double total = 0.0;
-    for (std::size_t a = 0; a < all.size(); ++a) {
-      Sum& sum = sums[all[a].idealisation];
-      sum = {sum.total + std::max(0.0, growth[a]), std::max(sum.largest, growth[a])};
-      total += std::max(0.0, growth[a]);
-    }
-    for (std::size_t a = 0; a < all.size(); ++a) {
-      const Sum& sum = sums[all[a].idealisation];
-      const HiddenHarm harm = all[a].idealisation->harm;
-      const bool could_explain = &growth == &losses_ || harm != HiddenHarm::lost_writes;
-      all[a].*is_notable = total > 0 ? sum.total >= kMinShareOfGrowth * total &&
-                                           growth[a] >= kMinShareOfGrowth * sum.largest
-                                     : all[a].has_typical_values() && could_explain;
-    }
-  }
-
-  const std::vector<CheckedAssumption>& assumptions_;
-  std::multimap<std::string, std::size_t> by_name_;
-  std::vector<double> outages_s_;  ///< by assumption, like `losses_`
-  std::vector<double> losses_;
+  const Topology& topology_;
+  const std::vector<Assumption>& assumptions_;
+  Campaign campaign_;
+  std::map<AssumptionSet, Estimates> estimates_;
 };
 
-TypicalServiceFigures typical_figures(const Estimates& estimates, const PairedEstimates& pair,
-                                      const std::string& service) {
-  const auto figures_of = [&](const Estimates& all) {
-    const ServiceEstimates& s = *std::ranges::find(all.services, service, &ServiceEstimates::name);
-    const ServiceDataLoss loss = service_data_loss(all, s);
-    return std::array{s.downtime_per_year_s.value, failed_request_time_per_year_s(s).value,
-                      loss.lost_writes_per_year.value_or(Estimate{}).value,
-                      loss.write_loss_events_per_year.value_or(Estimate{}).value};
-  };
-  const std::array own = figures_of(estimates);
-  const std::array before = figures_of(pair.as_written);
-  const std::array after = figures_of(pair.typical);
-  const auto figure = [&](std::size_t i) {
-    return TypicalFigure{own[i], std::max(0.0, own[i] + after[i] - before[i])};
-  };
-  return {service, figure(0), figure(1), figure(2), figure(3)};
+std::vector<TypicalServiceFigures> typical_figures(const Topology& topology,
+                                                   const Estimates& estimates,
+                                                   const PairedEstimates& pair) {
+  std::vector<TypicalServiceFigures> services;
+  for (const TopologyService& service : topology.services) {
+    const auto figures_of = [&](const Estimates& all) {
+      const auto& s = *std::ranges::find(all.services, service.name, &ServiceEstimates::name);
+      const ServiceDataLoss loss = service_data_loss(all, s);
+      return std::array{s.downtime_per_year_s.value, failed_request_time_per_year_s(s).value,
+                        loss.lost_writes_per_year.value_or(Estimate{}).value,
+                        loss.write_loss_events_per_year.value_or(Estimate{}).value};
+    };
+    const std::array own = figures_of(estimates);
+    const std::array before = figures_of(pair.as_written);
+    const std::array after = figures_of(pair.typical);
+    const auto figure = [&](std::size_t i) {
+      return TypicalFigure{own[i], std::max(0.0, own[i] + after[i] - before[i])};
+    };
+    services.push_back({service.name, figure(0), figure(1), figure(2), figure(3),
+                        service.spec.reads_per_s() + service.spec.writes_per_s()});
+  }
+  return services;
 }
 
 /// Returns `objective`, moved by the difference between the paired runs; null if they lack it.
@@ -193,53 +209,105 @@ std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate obj
   return std::make_shared<const ObjectiveEstimate>(std::move(objective));
 }
 
-/// Returns nullopt if no run finished.
-std::optional<PairedEstimates> simulate_pair(const System& system, const System& typical,
-                                             Campaign& campaign) {
-  const RunsSummary after = run_campaign(typical, campaign).summary;
-  if (after.runs == 0) return std::nullopt;
-  campaign.runs = after.runs;
+Campaign paired_campaign(Campaign campaign, std::uint64_t plain_runs) {
+  // The pair should take no longer than the few runs of a large model did.
+  const std::uint64_t affordable_runs =
+      campaign.sampling == Sampling::as_needed ? (plain_runs + 1) / 2 : plain_runs;
+  campaign.runs =
+      std::clamp(plain_runs / 4, std::min(affordable_runs, kMinTypicalRuns), kMaxTypicalRuns);
+  campaign.sampling = Sampling::fixed_run_count;
+  if (campaign.time_limit_s) *campaign.time_limit_s /= 8;  // several sets are simulated
+  return campaign;
+}
+
+/// Marks the assumptions behind each kind of harm, and sorts them by their effect on downtime.
+/// Returns those behind a notable growth.
+AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
+                          AssumptionEffects& effects) {
+  std::vector<CheckedAssumption>& all = effects.assumptions;
+  const bool has_outages =
+      std::ranges::any_of(effects.services, &TypicalServiceFigures::has_more_outages);
+  const bool has_losses =
+      std::ranges::any_of(effects.services, &TypicalServiceFigures::loses_more_writes);
+  std::vector<double> outages_s(all.size()), losses(all.size());
+  // A large service that grows by little must not hide a small one that grows by much.
+  std::set<std::string> counted;
+  for (const TypicalServiceFigures& s : effects.services) {
+    if (s.has_more_outages() || !has_outages) counted.insert(s.service);
+  }
+  const auto add_counted = [&](const Estimates& estimates, double sign, HarmGrowth& growth) {
+    add_outages(estimates, sign, counted, growth);
+  };
+  for (const std::size_t a : runs.explain(measured, add_counted, outages_s))
+    all[a].hides_outages = true;
+  for (const std::size_t a : runs.explain(measured, add_losses, losses)) all[a].hides_losses = true;
+  AssumptionSet quoted;
+  for (const std::size_t a : measured) {
+    all[a].is_quoted = (has_outages && all[a].hides_outages) || (has_losses && all[a].hides_losses);
+    if (all[a].is_quoted) quoted.push_back(a);
+  }
+  std::vector<std::size_t> order(all.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  sort_stably(order, std::greater<>(),
+              [&](std::size_t a) { return all[a].hides_outages ? outages_s[a] : 0.0; });
+  std::vector<CheckedAssumption> sorted;
+  for (const std::size_t a : order) sorted.push_back(std::move(all[a]));
+  all = std::move(sorted);
+  return quoted;
+}
+
+/// Returns what a default run of `typical` gives, or nullopt if it is stopped.
+std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campaign campaign) {
+  campaign.sampling = Sampling::as_needed;
+  campaign.runs = kMaxTypicalRuns;
+  campaign.rare_event_blocks = 0;
   campaign.time_limit_s.reset();
-  const RunsSummary before = run_campaign(system, campaign).summary;
-  if (before.runs != after.runs) return std::nullopt;
-  return PairedEstimates{estimate(system, campaign, before, EstimateDetail::with_causes),
-                         estimate(typical, campaign, after, EstimateDetail::with_causes)};
+  const auto system = compile(typical, campaign.distribution_form);
+  const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &typical);
+  if (outcome.stop_reason == StopReason::interrupt) return std::nullopt;
+  return estimate(*system, campaign, outcome, EstimateDetail::means);
+}
+
+void measure_typical_values(const Topology& topology, const std::vector<Assumption>& assumptions,
+                            Campaign campaign, std::uint64_t plain_runs, Estimates& estimates) {
+  const CancellationWatchdog deadline(campaign.interrupted, campaign.time_limit_s);
+  campaign.interrupted = &deadline.cancelled();
+  campaign.precision.reset();
+  campaign.measure_options.record_each_run = false;
+  AssumptionSet measured;
+  for (std::size_t a = 0; a < assumptions.size(); ++a) {
+    if (assumptions[a].has_typical_values()) measured.push_back(a);
+  }
+  TypicalRuns runs(topology, assumptions, paired_campaign(campaign, plain_runs));
+  const std::optional<PairedEstimates> pair = runs.pair(measured);
+  if (!pair) return;
+  AssumptionEffects& effects = *estimates.assumption_effects;
+  effects.runs = runs.runs();
+  effects.services = typical_figures(topology, estimates, *pair);
+  for (ObjectiveEstimate& objective : estimates.objectives)
+    objective.with_typical_values = typical_objective(objective, *pair);
+  const AssumptionSet quoted = mark_causes(runs, measured, effects);
+  if (quoted.empty()) return;
+  if (const std::optional<PairedEstimates> named = runs.pair(quoted))
+    effects.quoted_services = typical_figures(topology, estimates, *named);
+  // Typical values can add rare outages too, of which the paired runs see few.
+  const bool needs_rare_events =
+      samples_rare_events(campaign.sampling) || plain_runs > kMaxTypicalRuns;
+  if (!needs_rare_events || plain_runs <= kRunsPerBlock) return;
+  if (const auto typical = estimate_by_default_run(runs.topology_with(quoted), campaign))
+    effects.quoted_services = typical_figures(topology, estimates, {estimates, *typical});
 }
 
 }  // namespace
 
-void check_assumptions(const Topology& topology, const System& system, const Campaign& campaign,
-                       std::uint64_t plain_runs, Estimates& estimates) {
+void check_assumptions(const Topology& topology, const Campaign& campaign, std::uint64_t plain_runs,
+                       Estimates& estimates) {
   const std::vector<Assumption> assumptions = find_assumptions(topology);
   AssumptionEffects& effects = estimates.assumption_effects.emplace();
   for (const Assumption& assumption : assumptions) effects.assumptions.push_back({assumption});
-  Campaign paired = campaign;
-  paired.sampling = Sampling::fixed_run_count;
-  // The pair should take no longer than the few runs of a large model did.
-  const std::uint64_t affordable_runs =
-      campaign.sampling == Sampling::as_needed ? (plain_runs + 1) / 2 : plain_runs;
-  paired.runs =
-      std::clamp(plain_runs / 4, std::min(affordable_runs, kMinTypicalRuns), kMaxTypicalRuns);
-  paired.precision.reset();
-  paired.measure_options.record_each_run = false;
-  std::optional<PairedEstimates> pair;
-  if (plain_runs > 0 && any_has_typical_values(assumptions)) {
-    const Topology typical = with_typical_values(topology, assumptions);
-    pair = simulate_pair(system, *compile(typical, campaign.distribution_form), paired);
-  }
-  if (pair) {
-    effects.runs = paired.runs;
-    for (const TopologyService& service : topology.services) {
-      effects.services.push_back(typical_figures(estimates, *pair, service.name));
-      effects.services.back().requests_per_s =
-          service.spec.reads_per_s() + service.spec.writes_per_s();
-    }
-    GrowthAttribution attribution(effects.assumptions);
-    attribution.add(*pair);
-    effects.assumptions = attribution.ranked();
-  }
+  if (plain_runs > 0 && any_has_typical_values(assumptions))
+    measure_typical_values(topology, assumptions, campaign, plain_runs, estimates);
   for (ObjectiveEstimate& objective : estimates.objectives) {
-    if (pair) objective.with_typical_values = typical_objective(objective, *pair);
     objective.has_unsimulated_violations =
         objective.effective_met_probability().value >= 1.0 &&
         std::ranges::any_of(assumptions,

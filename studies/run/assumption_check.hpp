@@ -10,7 +10,9 @@ namespace nines {
 ///
 /// A quarter of those runs is repeated with and without the typical values, on the same random
 /// failures. Their difference is added to `estimates`, so that rare causes stay in both figures.
-void check_assumptions(const Topology& topology, const System& system, const Campaign& campaign,
-                       std::uint64_t plain_runs, Estimates& estimates);
+/// Further runs find the assumptions behind a notable growth, and the figures with their typical
+/// values alone. All this ends within the campaign's time limit.
+void check_assumptions(const Topology& topology, const Campaign& campaign, std::uint64_t plain_runs,
+                       Estimates& estimates);
 
 }  // namespace nines

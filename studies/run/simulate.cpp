@@ -1,6 +1,7 @@
 #include "studies/run/simulate.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 #include <optional>
 #include <stdexcept>
@@ -16,6 +17,10 @@
 
 namespace nines {
 namespace {
+
+// The most that these phases take of a time limit.
+constexpr double kTimeShareOfSingleFailures = 0.5;
+constexpr double kTimeShareOfAssumptions = 0.15;
 
 void check_campaign(const Campaign& campaign) {
   const bool is_bounded =
@@ -84,12 +89,14 @@ class SingleFailureTask {
  public:
   SingleFailureTask(const LazilyCompiledTopology& topology, const Campaign& campaign) {
     if (campaign.measure_options.until_first_outage) return;
-    task_.emplace(campaign, std::nullopt, [&topology](const std::atomic<bool>& cancelled) {
+    std::optional<double> limit_s = campaign.time_limit_s;
+    if (limit_s) *limit_s *= kTimeShareOfSingleFailures;
+    task_.emplace(campaign, limit_s, [&topology](const std::atomic<bool>& cancelled) {
       return simulate_single_failures(topology, &cancelled);
     });
   }
 
-  /// Waits for the result, which is empty after an interrupt.
+  /// Waits for the result, which is empty after an interrupt or if the time ran out.
   const std::vector<SingleFailureEffects>& operator()() {
     try {
       if (task_) effects_ = task_->take_result();
@@ -109,6 +116,7 @@ class SingleFailureTask {
 CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
                         const OnProgress& on_progress) {
   check_campaign(campaign);
+  const auto start = std::chrono::steady_clock::now();
   const System& system = topology.system(campaign.distribution_form);
   CampaignResultBuilder builder(topology, system, campaign);
   const auto after_block = [&](const Progress& progress) {
@@ -125,16 +133,21 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
       campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
   Campaign as_written = campaign;
   Campaign typical = campaign;
-  if (checks_assumptions && campaign.time_limit_s &&
-      any_has_typical_values(find_assumptions(topology))) {
-    as_written.time_limit_s = 0.9 * *campaign.time_limit_s;
-    typical.time_limit_s = 0.05 * *campaign.time_limit_s;  // for each of the pair
+  if (campaign.time_limit_s) {
+    single_failures();  // on one thread, they would otherwise begin when the time is up
+    const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - start;
+    const bool has_typical_runs =
+        checks_assumptions && any_has_typical_values(find_assumptions(topology));
+    typical.time_limit_s = has_typical_runs ? kTimeShareOfAssumptions * *campaign.time_limit_s : 0;
+    as_written.time_limit_s =
+        std::max(0.0, *campaign.time_limit_s - *typical.time_limit_s - spent.count());
   }
   CampaignResult result = builder.build_result(
       run_campaign(system, as_written, after_block, &topology, std::ref(single_failures)));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
+  typical.known_warm_up = result.outcome.warm_up;
   if (checks_assumptions)
-    check_assumptions(topology, system, typical, result.outcome.summary.runs, result.estimates);
+    check_assumptions(topology, typical, result.outcome.summary.runs, result.estimates);
   if (!result.estimates.services.empty() && !single_failures().empty())
     set_single_failure_effects(single_failures(), result.estimates);
   return result;

@@ -13,15 +13,7 @@
 namespace nines {
 
 /// What an ideal default keeps out of the results.
-enum class HiddenHarm : unsigned char {
-  other,
-  failover_time,
-  failback_time,
-  start_time,
-  failed_requests,
-  failures,
-  lost_writes,
-};
+enum class HiddenHarm : unsigned char { other, failures, lost_writes };
 
 struct IdealKey {
   const char* path = nullptr;  ///< the section, then the keys: "groups.replication.lag"
@@ -55,6 +47,7 @@ struct Assumption {
   std::vector<std::string> affected_names = {};  ///< of components, groups and shards
   /// True if the harm may be the only way to violate an objective.
   bool hides_violations = false;
+  const char* narrower_claim = nullptr;  ///< replaces the claim if the entry states a part of it
 
   bool has_typical_values() const { return !keys.front().typical.empty(); }
 };

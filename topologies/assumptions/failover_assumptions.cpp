@@ -16,7 +16,6 @@ constexpr Idealisation kInstantFailover{
     .name = "instant_failover",
     .keys = {{{"groups.detection", "perfect"}, {"groups.failover", "0s"}}},
     .claim = "{} fails over in no time",
-    .harm = HiddenHarm::failover_time,
     .typical =
         "6 s to detect (Corosync 3) and 30 s to take over; Patroni 3 needs 27 to 41 s in all. "
         "3 s for load balancers and network devices (VRRP, RFC 5798)",
@@ -25,25 +24,21 @@ constexpr Idealisation kInstantTakeover{
     .name = "instant_takeover",
     .keys = {{{"groups.failover", "0s"}}},
     .claim = "a standby of {} serves as soon as a failure is detected",
-    .harm = HiddenHarm::failover_time,
     .typical = "30 s (Amazon Aurora User Guide: a failover often takes under 30 s)"};
 constexpr Idealisation kInstantDetection{
     .name = "instant_detection",
     .keys = {{{"groups.detection", "perfect"}}},
     .claim = "no request goes to a failed member of {}",
-    .harm = HiddenHarm::failed_requests,
     .typical = "6 s (HAProxy Configuration Manual: `inter` 2 s, `fall` 3)"};
 constexpr Idealisation kInstantDnsUpdate{
     .name = "instant_dns_update",
     .keys = {{{"groups.detection.dns.after", "0s"}}},
     .claim = "the DNS record of {} changes at once",
-    .harm = HiddenHarm::failed_requests,
     .typical = "90 s (Amazon Route 53 Developer Guide: three failed checks, 30 s apart)"};
 constexpr Idealisation kSeamlessFailback{
     .name = "seamless_failback",
     .keys = {{{"groups.failback_takes", "0s"}}},
     .claim = "a failback does not interrupt {}",
-    .harm = HiddenHarm::failback_time,
     .typical = "the group's `failover` time, since a failback is a failover"};
 constexpr Idealisation kCertainFailover{.name = "certain_failover",
                                         .keys = {{{"groups.automatic", "100 %"}}},
@@ -97,6 +92,8 @@ void find_ideal_failover_times(AssumptionFinder& finder, const TopologyGroup& gr
     const double detection_s = is_address ? kTypicalVrrpDetection_s : kTypicalDetection_s;
     Assumption& added = finder.add(kInstantFailover, group, detection_delay_yaml(detection_s));
     added.typical_s = detection_s + (omits_takeover ? kTypicalTakeover_s : 0.0);
+    if (s.failover->mean() > 0 || *s.automatic == 0)
+      added.narrower_claim = "a failure of {} is detected in no time";
     if (omits_takeover)
       added.keys.push_back(omitted_key(kInstantFailover.keys[1], added.subject, takeover));
   } else if (omits_takeover) {

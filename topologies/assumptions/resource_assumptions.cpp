@@ -24,13 +24,11 @@ constexpr Idealisation kInstantStart{
     .name = "instant_start",
     .keys = {{{"components.runs_on.start", "0s"}}},
     .claim = "{} starts on a host in no time",
-    .harm = HiddenHarm::start_time,
     .typical = "97 s (Mao and Humphrey, IEEE CLOUD 2012: a Linux virtual machine on Amazon EC2)",
     .claim_of_several = "{} start on a host in no time"};
 constexpr Idealisation kUnlimitedPeers{.name = "unlimited_peers",
                                        .keys = {{{"components.capacity", "unlimited"}}},
                                        .claim = "the capacity of {} is unlimited",
-                                       .harm = HiddenHarm::failed_requests,
                                        .typical = "the capacity of the other members of the group"};
 constexpr Idealisation kUnlimitedCapacity{.name = "unlimited_capacity",
                                           .keys = {{{"components.capacity", "unlimited"}}},

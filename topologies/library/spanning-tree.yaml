@@ -19,7 +19,7 @@ components:
   staff: {kind: client}
   access: {kind: switch, depends_on: uplinks}  # cut off while its uplinks fail over
   core-[1..2]: {kind: switch, failures: {hardware: {mttf: 10y, mttr: 4h}}}
-  server: {kind: node}
+  server: {kind: node, failures: {}}
 
 links:
   desk:  {between: [staff, access]}

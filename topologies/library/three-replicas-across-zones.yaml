@@ -21,7 +21,7 @@ domains:
 
 components:
   users: {kind: client}
-  lb:    {kind: load_balancer}          # managed by the provider, spans all zones
+  lb:    {kind: load_balancer, failures: {}}  # managed by the provider, spans all zones
   worker-[1..3]:
     kind: node
     domain: {spread: [zone-1, zone-2, zone-3]}

@@ -32,7 +32,7 @@ components:
     failures:
       breakdown: {mttf: 1100h, mttr: 18h,
                   source: {mttf: "NREL, REopt: default mean running time to failure"}}
-  server: {kind: node, domain: ups, restart: 5min}
+  server: {kind: node, domain: ups, restart: 5min, failures: {}}
 
 groups:
   power:

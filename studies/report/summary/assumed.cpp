@@ -10,8 +10,6 @@
 namespace nines::report {
 namespace {
 
-constexpr std::size_t kMaxClaims = 3;
-
 /// Groups by `key`, in the order of first appearance.
 template <class Key>
 std::vector<AssumptionList> grouped_by(const AssumptionList& assumptions, const Key& key) {
@@ -29,17 +27,26 @@ std::vector<AssumptionList> by_idealisation(const AssumptionList& assumptions) {
   return grouped_by(assumptions, [](const Assumption& a) { return a.idealisation; });
 }
 
+const char* claim_of(const Assumption& a) {
+  return a.narrower_claim != nullptr ? a.narrower_claim : a.idealisation->claim;
+}
+
 std::vector<std::string> subjects_of(const AssumptionList& assumptions) {
   std::vector<std::string> subjects;
   for (const Assumption* const assumption : assumptions) subjects.push_back(assumption->subject);
   return subjects;
 }
 
-std::string claim_text(const Localiser& i18n, const AssumptionList& same, std::size_t max_names) {
-  const Idealisation& ideal = *same.front()->idealisation;
-  const bool is_plural = same.size() > 1 && ideal.claim_of_several != nullptr;
-  return i18n(is_plural ? ideal.claim_of_several : ideal.claim,
-              i18n.join_names(subjects_of(same), max_names));
+std::string claim_text(const Localiser& i18n, const AssumptionList& assumptions,
+                       std::size_t max_names) {
+  const auto text_of = [&](const AssumptionList& same) {
+    const char* const of_several = same.front()->idealisation->claim_of_several;
+    const bool is_plural =
+        same.size() > 1 && of_several != nullptr && same.front()->narrower_claim == nullptr;
+    return i18n(is_plural ? of_several : claim_of(*same.front()),
+                i18n.join_names(subjects_of(same), max_names));
+  };
+  return join(grouped_by(assumptions, claim_of), i18n.in_context("claims")(", and "), text_of);
 }
 
 std::string key_within_entry(const OmittedKey& key) {
@@ -54,10 +61,21 @@ AssumptionList all_assumptions(const Estimates& estimates) {
   return all;
 }
 
+/// Returns the assumptions whose typical values together give a notably higher figure.
+AssumptionList quoted_assumptions(const AssumptionEffects& effects) {
+  AssumptionList quoted;
+  const bool has_grown = std::ranges::any_of(effects.quoted_services, [](const auto& s) {
+    return s.has_more_outages() || s.loses_more_writes();
+  });
+  for (const CheckedAssumption& a : effects.assumptions) {
+    if (has_grown && a.is_quoted) quoted.push_back(&a);
+  }
+  return quoted;
+}
+
 /// Returns "downtime is 4 min a year, not 7 s", and the like for lost writes.
-std::vector<std::string> grown_figures_text(const Localiser& i18n, const Estimates& estimates) {
-  const std::vector<TypicalServiceFigures>& services = estimates.assumption_effects->services;
-  const RateReportingPeriod& basis = estimates.rate_basis;
+std::vector<std::string> grown_figures_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                                            const std::vector<TypicalServiceFigures>& services) {
   const auto per_period = [&](const std::string& amount) {
     return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
   };
@@ -72,7 +90,7 @@ std::vector<std::string> grown_figures_text(const Localiser& i18n, const Estimat
   };
   std::vector<std::string> figures;
   const auto outages = std::ranges::max_element(services, {}, [](const auto& s) {
-    return s.has_more_downtime() || s.fails_more_requests() ? s.failed_request_time_s.growth() : 0;
+    return s.has_more_outages() ? s.failed_request_time_s.growth() : 0;
   });
   if (outages == services.end()) return figures;
   const TypicalFigure& down = outages->downtime_s;
@@ -102,9 +120,7 @@ std::vector<std::string> grown_figures_text(const Localiser& i18n, const Estimat
 }  // namespace
 
 std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions) {
-  const std::vector<AssumptionList> groups = by_idealisation(assumptions);
-  return join(first_n(groups, kMaxClaims), i18n.in_context("claims")(", and "),
-              [&](const AssumptionList& same) { return claim_text(i18n, same, 2); });
+  return claim_text(i18n, assumptions, 2);
 }
 
 std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
@@ -161,22 +177,12 @@ std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
 AssumptionList notable_assumptions(const Estimates& estimates, double required_share) {
   AssumptionList notable;
   if (!estimates.assumption_effects) return notable;
-  const AssumptionEffects& effects = *estimates.assumption_effects;
-  bool has_more_outages = false;
-  bool has_more_losses = false;
-  for (const TypicalServiceFigures& s : effects.services) {
-    has_more_outages = has_more_outages || s.has_more_downtime() || s.fails_more_requests();
-    has_more_losses = has_more_losses || s.loses_more_writes();
-  }
-  std::set<const Assumption*> behind_verdicts;
+  notable = quoted_assumptions(*estimates.assumption_effects);
+  std::set<const Assumption*> listed(notable.begin(), notable.end());
   for (const ObjectiveEstimate& objective : estimates.objectives) {
-    const AssumptionList behind = assumptions_behind(estimates, objective, required_share);
-    behind_verdicts.insert(behind.begin(), behind.end());
-  }
-  for (const CheckedAssumption& a : effects.assumptions) {
-    if ((has_more_outages && a.hides_outages) || (has_more_losses && a.hides_losses) ||
-        behind_verdicts.contains(&a))
-      notable.push_back(&a);
+    for (const Assumption* const a : assumptions_behind(estimates, objective, required_share)) {
+      if (listed.insert(a).second) notable.push_back(a);
+    }
   }
   return notable;
 }
@@ -184,16 +190,19 @@ AssumptionList notable_assumptions(const Estimates& estimates, double required_s
 std::string assumed_text(const Localiser& i18n, const Estimates& estimates, double required_share) {
   const AssumptionList notable = notable_assumptions(estimates, required_share);
   if (notable.empty()) return {};
-  std::string claims = claims_text(i18n, notable);
-  const std::string figures = join(grown_figures_text(i18n, estimates), "; ");
-  if (figures.empty()) return claims;
-  const Assumption& first = *notable.front();
-  const bool is_one_time = first.typical_s > 0 && std::ranges::all_of(notable, [&](const auto* a) {
-                             return a->typical_s == first.typical_s;
-                           });
-  return is_one_time
-             ? i18n("{}. With a typical {}, {}", claims, i18n.duration(first.typical_s), figures)
-             : i18n("{}. With typical values, {}", claims, figures);
+  const AssumptionEffects& effects = *estimates.assumption_effects;
+  const AssumptionList quoted = quoted_assumptions(effects);
+  if (quoted.empty()) return claims_text(i18n, notable);
+  const std::string claims = claims_text(i18n, quoted);
+  const std::string figures =
+      join(grown_figures_text(i18n, estimates.rate_basis, effects.quoted_services), "; ");
+  const double time_s = quoted.front()->typical_s;
+  const std::string text =
+      time_s > 0 && std::ranges::count(quoted, time_s, &Assumption::typical_s) == std::ssize(quoted)
+          ? i18n("{}. With a typical {}, {}", claims, i18n.duration(time_s), figures)
+          : i18n("{}. With typical values, {}", claims, figures);
+  const AssumptionList others(notable.begin() + std::ssize(quoted), notable.end());
+  return others.empty() ? text : i18n("{}. Also, {}", text, claims_text(i18n, others));
 }
 
 std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Estimates& estimates) {
@@ -221,7 +230,9 @@ std::vector<std::string> assumption_details(const Estimates& estimates) {
             : "not measured"));
   }
   if (paragraphs.empty() || estimates.assumption_effects->runs == 0) return paragraphs;
-  const std::string figures = join(grown_figures_text(english, estimates), "; ");
+  const std::string figures = join(
+      grown_figures_text(english, estimates.rate_basis, estimates.assumption_effects->services),
+      "; ");
   paragraphs.push_back(fmt::format("with the typical values, in {}: {}",
                                    format_count(estimates.assumption_effects->runs, "paired run"),
                                    figures.empty() ? "no figure grows by 10 %" : figures));

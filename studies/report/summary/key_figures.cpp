@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
+#include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {
 namespace {
@@ -116,6 +117,8 @@ void describe_absent_losses(const SummaryContext& context, const ServiceEstimate
   figure.value = stores_data ? i18n("None") : i18n("Not modelled");
   figure.notes = {stores_data ? i18n("no group in this model can lose writes")
                               : i18n("no group replicates data")};
+  if (stores_data && has_leaderless_writes(context.report.topology))
+    figure.notes = {i18n("none to failures, but concurrent updates may overwrite each other")};
 }
 
 KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimates& service) {

@@ -247,7 +247,7 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
     campaign.horizon_s = kYear_s / 4;
     const CampaignOutcome outcome = run_campaign(topology.system(), campaign);
     Estimates estimates = estimate(topology.system(), campaign, outcome);
-    check_assumptions(topology, topology.system(), campaign, campaign.runs, estimates);
+    check_assumptions(topology, campaign, campaign.runs, estimates);
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
       const report::RunSummaryText summary =
           report::make_summary({topology, campaign, outcome, estimates}, {language, name});
