@@ -41,14 +41,24 @@ struct PlanCommandOptions {
   report::OutputOptions output;
 };
 
+void check_outputs_differ(const PlanCommandOptions& options) {
+  namespace fs = std::filesystem;
+  if (options.report_path == "-") throw report::UsageError("--report: expected a file name");
+  if (options.design_path == "-" && !report::wants_text_output(options.output))
+    throw report::UsageError("-o -: standard output already takes the JSON or CSV; name a file");
+  const auto check = [&](const char* option, const std::string& path) {
+    if (!path.empty() && !options.report_path.empty() &&
+        fs::weakly_canonical(fs::absolute(options.report_path)) ==
+            fs::weakly_canonical(fs::absolute(path)))
+      throw report::UsageError(fmt::format("--report and {} name the same file", option));
+  };
+  check("--store", options.store_path);
+  check("--output", options.design_path);
+}
+
 void check_report_path(const PlanCommandOptions& options, const LoadedStudy& loaded) {
   namespace fs = std::filesystem;
   if (options.report_path.empty()) return;
-  if (options.report_path == "-") throw report::UsageError("--report: expected a file name");
-  if (!options.store_path.empty() && fs::weakly_canonical(fs::absolute(options.report_path)) ==
-                                         fs::weakly_canonical(fs::absolute(options.store_path))) {
-    throw report::UsageError("--report and --store name the same file");
-  }
   const StudySourceTexts& texts = loaded.texts;
   std::vector<std::string> inputs{texts.study_path, texts.topology_path, texts.catalogue_path};
   for (const auto& [name, content] : texts.data_files.contents) {
@@ -117,29 +127,39 @@ std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& opti
                          }});
 }
 
+struct DesignFile {
+  std::string path;  ///< empty: none is written
+  std::string text;
+};
+
 /// By default, the result of a search goes to the current folder, and overwrites nothing.
-void write_chosen_design(const PlanCommandOptions& options, const LoadedStudy& loaded,
-                         std::size_t chosen) {
+DesignFile chosen_design_file(const PlanCommandOptions& options, const LoadedStudy& loaded,
+                              std::optional<std::size_t> chosen, bool is_undecided) {
   const Study& study = *loaded.study;
-  if (options.design_path.empty() && (!study.search || chosen == 0)) return;
-  const LoadResult design = load_design_topology(study, *loaded.base_topology, chosen);
-  const std::string text = study.search && design.data_files.contents.empty()
-                               ? design.source.text()
-                               : expanded_text_of_variant(*loaded.base_topology, design);
+  if (!chosen || (options.design_path.empty() && (!study.search || chosen == 0))) return {};
+  const LoadResult design = load_design_topology(study, *loaded.base_topology, *chosen);
+  std::string text = study.search && design.data_files.contents.empty()
+                         ? design.source.text()
+                         : expanded_text_of_variant(*loaded.base_topology, design);
+  if (is_undecided) text.insert(0, "# UNDECIDED: the best design when `nines plan` was stopped.\n");
   std::string path = options.design_path;
   for (int number = 1; path.empty(); ++number) {
     path =
         fmt::format("{}-chosen{}.yaml", study.name, number > 1 ? fmt::format("-{}", number) : "");
-    if (std::filesystem::exists(path) && read_text_file(path, kMaxDocumentBytes).text != text)
+    if (path == options.report_path ||
+        (std::filesystem::exists(path) && read_text_file(path, kMaxDocumentBytes).text != text))
       path.clear();
   }
-  report::write_output(path, text);
-  if (!options.output.quiet) report::print_stderr("The chosen design is in {}\n", path);
+  return {path, text};
 }
 
 void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
                 const PlanResult& result, const PurchaseAnalysis& purchase, double elapsed_s) {
-  fmt::print("{}", options.output.json ? report::plan_json(loaded, result, purchase)
+  const bool is_search_cut_short = loaded.study->search && !loaded.study->search->is_complete;
+  const bool is_undecided =
+      interrupted_exit_code() != 0 && (!result.is_conclusive || is_search_cut_short);
+  const DesignFile design = chosen_design_file(options, loaded, result.chosen_index, is_undecided);
+  fmt::print("{}", options.output.json ? report::plan_json(loaded, result, purchase, design.path)
                    : options.output.csv
                        ? report::plan_csv(loaded, result)
                        : report::plan_text(loaded, result, purchase,
@@ -157,10 +177,16 @@ void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
     if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
   }
   std::fflush(stdout);
-  if (result.chosen_index) write_chosen_design(options, loaded, *result.chosen_index);
+  if (design.path.empty()) return;
+  report::write_output(design.path, design.text);
+  if (options.output.quiet) return;
+  report::print_stderr("The {} is in {}\n",
+                       is_undecided ? "best design so far, which is undecided," : "chosen design",
+                       design.path);
 }
 
 int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_blocks) {
+  check_outputs_differ(options);
   std::optional<LoadedStudy> loaded = names_topology(options.study_path_or_name)
                                           ? search_printing_errors(options)
                                           : load_study_printing_errors(options.study_path_or_name);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <filesystem>
 
 #include <unistd.h>
 
@@ -15,11 +16,13 @@
 #include "studies/cli/progress.hpp"
 #include "studies/cli/ranks.hpp"
 #include "studies/cli/stores.hpp"
+#include "studies/lesson/files.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/study/resume.hpp"
 #include "studies/study/study_identity.hpp"
 #include "studies/study/study_update.hpp"
+#include "topologies/document/library.hpp"
 
 namespace nines::cli {
 namespace {
@@ -193,8 +196,8 @@ StudyWithStore open_store_for_revised_study(const StudyOptions& options, const s
   return {std::move(loaded), std::move(store)};
 }
 
-/// Prints the errors of invalid designs. Returns true if at least one design can be simulated.
-bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) {
+/// Prints the errors of invalid designs, and returns their number.
+std::size_t count_invalid_designs(LoadedStudy& loaded, const report::OutputOptions& output) {
   StatusLine status(output);
   const std::size_t design_count = loaded.study->designs.size();
   std::size_t invalid_count = 0;
@@ -204,6 +207,13 @@ bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) 
   const std::string text = validate_designs(loaded, show_progress, &invalid_count);
   status.clear();
   report::print_stderr("{}", text);
+  return invalid_count;
+}
+
+/// Prints the errors of invalid designs. Returns true if at least one design can be simulated.
+bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) {
+  const std::size_t design_count = loaded.study->designs.size();
+  const std::size_t invalid_count = count_invalid_designs(loaded, output);
   if (invalid_count > 0 && invalid_count < design_count) {
     report::print_stderr("Continuing with the remaining {}.\n",
                          report::format_count(design_count - invalid_count, "design"));
@@ -289,6 +299,30 @@ std::optional<LoadedStudy> load_study_printing_errors(const std::string& path_or
   if (loaded.study) return loaded;
   report::print_stderr("{}", format_study_errors(loaded));
   return std::nullopt;
+}
+
+bool names_study(const std::string& path_or_name) {
+  std::error_code error;
+  if (!std::filesystem::exists(path_or_name, error))
+    return library_topology_path(path_or_name).empty() && !study_library_path(path_or_name).empty();
+  if (!std::filesystem::is_regular_file(path_or_name, error)) return false;
+  return has_top_level_key(path_or_name, "nines-study");
+}
+
+int validate_study(const std::string& path_or_name, bool quiet) {
+  std::optional<LoadedStudy> loaded = load_study_printing_errors(path_or_name);
+  if (!loaded) return kBadInput;
+  const std::size_t count = loaded->study->designs.size();
+  const std::size_t invalid_count = count_invalid_designs(*loaded, {.quiet = quiet});
+  if (invalid_count > 0) {
+    report::print_stderr("{}: {} of {} invalid\n", path_or_name, invalid_count,
+                         report::format_count(count, "design"));
+  } else if (!quiet) {
+    fmt::print("{}: valid: {}, {}\n", path_or_name,
+               report::format_count(loaded->study->factors.size(), "factor"),
+               report::format_count(count, "design"));
+  }
+  return invalid_count > 0 ? kBadInput : kSuccess;
 }
 
 void add_study_command(Command& program) {

@@ -1,4 +1,4 @@
-// `nines validate` checks topologies and lessons; `nines schema` prints schemas and references.
+// `nines validate` checks input files; `nines schema` prints schemas and references.
 #include <algorithm>
 #include <cstdio>
 #include <iterator>
@@ -8,6 +8,7 @@
 #include "studies/cli/complete.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/lesson.hpp"
+#include "studies/cli/load_study.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/lesson/lesson.hpp"
 #include "studies/report/review/review_output.hpp"
@@ -33,6 +34,10 @@ int execute_validate(const ValidateOptions& options) {
   for (const std::string& file : options.files) {
     if (is_lesson_file(file) && !options.print_resolved_yaml && options.what_if.empty()) {
       exit_code = std::max(exit_code, validate_lesson(file, options.quiet));
+      continue;
+    }
+    if (names_study(file) && !options.print_resolved_yaml && options.what_if.empty()) {
+      exit_code = std::max(exit_code, validate_study(file, options.quiet));
       continue;
     }
     const LoadedInput input = load_input_printing_errors(
@@ -73,13 +78,14 @@ int execute_validate(const ValidateOptions& options) {
 
 void add_validate_command(Command& program) {
   auto options = std::make_shared<ValidateOptions>();
-  Command command =
-      program.add_subcommand("validate", "Check topologies and lessons without running them");
+  Command command = program.add_subcommand(
+      "validate", "Check topologies, studies and lessons without running them");
   command.set_footer("Example:\n  nines validate shop.yaml\n");
   command
-      .add_option("files", options->files,
-                  "Topology or lesson files, names of examples from `nines list`, or configuration "
-                  "files and folders. Each is checked on its own")
+      .add_option(
+          "files", options->files,
+          "Topology, study or lesson files, names of examples from `nines list`, or configuration "
+          "files and folders. Each is checked on its own")
       .required();
   add_what_if_options(command, options->what_if);
   add_import_options(command, options->import);

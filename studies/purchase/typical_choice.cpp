@@ -34,8 +34,7 @@ void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedSt
   campaign.interrupted = options.interrupted;
   TypicalChoice& typical =
       purchase.typical_choice.emplace(TypicalChoice{chosen.assessment.estimates});
-  check_assumptions(topology, topology.system(), campaign, chosen.assessment.runs,
-                    typical.estimates);
+  check_assumptions(topology, campaign, chosen.assessment.runs, typical.estimates);
   // Typical values only make designs worse, so a design that they leave alone still wins.
   if (!typical_values_do_harm(typical.estimates)) return;
   LoadedStudy study = loaded;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -21,6 +22,7 @@ constexpr double kReviewCpuBudget_s = 20.0;
 constexpr double kLargeReviewCpuBudget_s = 90.0;
 constexpr double kWantedRunsOfLargeVariant = 96.0;
 constexpr double kBudgetShareOfSingleChanges = 0.7;
+constexpr double kBudgetShareOfLikeChanges = 0.1;
 constexpr double kShareOfRestPerCombination = 0.3;
 // Changes that protect data get a further share of the budget.
 constexpr double kBudgetShareOfDataChanges = 0.3;
@@ -74,6 +76,7 @@ class Reviewer {
     measure_each_change();
     if (runs_.is_measured(VariantRuns::kOriginal)) {
       for (Candidate& candidate : candidates_) update_savings(candidate);
+      combine_like_changes();
       sort_stably(candidates_, std::greater<>(),
                   [](const Candidate& c) { return main_saving_s(c.result); });
       prefer_cheaper_equivalents();
@@ -93,6 +96,7 @@ class Reviewer {
     ReviewedChange result;
     VariantPair alone = {};  ///< with its prerequisites only, and with the change too
     bool is_decided = false;
+    VariantRuns::ChangeIds parts = {};  ///< empty unless it stands for several like changes
   };
 
   void measure_each_change() {
@@ -123,6 +127,37 @@ class Reviewer {
       refine(runs_, pairs, RefinementGoal::savings, budget_s_);
   }
 
+  /// The more weak points a system has, the smaller the share of each. So like changes that each
+  /// save minutes, but too small a share, become one. Of those for one subject, only the best does.
+  void combine_like_changes() {
+    std::map<std::string, std::map<std::string, ReviewedChange>> by_likeness_and_subject;
+    for (const Candidate& candidate : candidates_) {
+      const ReviewedChange& result = candidate.result;
+      const double saving_s = main_saving_s(result);
+      if (result.change.likeness.empty() || saving_s < kMinWorthwhileSaving_s ||
+          saving_s >= worthwhile_saving_s(result.main_entry))
+        continue;
+      ReviewedChange& best = by_likeness_and_subject[result.change.likeness][result.change.subject];
+      if (saving_s > main_saving_s(best)) best = result;
+    }
+    for (const auto& [likeness, by_subject] : by_likeness_and_subject) {
+      Candidate together;
+      for (const auto& [subject, result] : by_subject) together.parts.push_back(result.change.id);
+      if (together.parts.size() < 2) continue;
+      together.alone = {VariantRuns::kOriginal, runs_.load({together.parts}).front()};
+      run_pilot(runs_, {together.alone});
+      refine(runs_, {together.alone}, RefinementGoal::savings,
+             runs_.total_cpu_s() + kBudgetShareOfLikeChanges * budget_s_);
+      if (judge(savings_of(together.alone)).first != ChangeVerdict::advised) continue;
+      together.result.change = imported_.combine_changes(together.parts);
+      update_savings(together);
+      std::erase_if(candidates_, [&](const Candidate& c) {
+        return contains(together.parts, c.result.change.id);
+      });
+      candidates_.push_back(std::move(together));
+    }
+  }
+
   /// Of changes that save about as much, the cheapest goes first, so that it is the one advised.
   void prefer_cheaper_equivalents() {
     for (auto first = candidates_.begin(); first != candidates_.end(); ++first) {
@@ -142,7 +177,7 @@ class Reviewer {
   std::vector<ReviewedDataChange> other_changes_that_save_writes() const {
     std::vector<ReviewedDataChange> found;
     const std::optional<Estimate> before = runs_.lost_writes(VariantRuns::kOriginal);
-    for (const auto& [result, alone, is_decided] : candidates_) {
+    for (const auto& [result, alone, is_decided, parts] : candidates_) {
       if (before && result.lost_writes && result.verdict != ChangeVerdict::advised &&
           result.verdict != ChangeVerdict::overlaps &&
           result.lost_writes->high < 0.5 * before->value) {
@@ -190,12 +225,13 @@ class Reviewer {
                           runs_.lost_writes(ids[1]).value_or(Estimate{}),
                           std::ranges::min(savings_of({ids[0], ids[1]}), {}, &Estimate::value)});
     }
-    if (!imported_.topology_folder) return measured;
-    append(measured, other_changes_that_save_writes());
+    if (imported_.topology_folder) append(measured, other_changes_that_save_writes());
     std::erase_if(measured, [](const ReviewedDataChange& c) {
-      return !(c.lost_writes_after.value <
+      return c.change.effect.empty() &&
+             !(c.lost_writes_after.value <
                (1.0 - kWorthwhileShareOfOriginal) * c.lost_writes_before.value);
     });
+    if (!imported_.topology_folder) return measured;
     sort_stably(measured, {},
                 [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
     return measured;
@@ -206,7 +242,8 @@ class Reviewer {
                                                 VariantRuns::ChangeIds ids) {
     for (const CandidateChange& earlier : candidate.result.prerequisites)
       add_unique(ids, earlier.id);
-    add_unique(ids, candidate.result.change.id);
+    if (candidate.parts.empty()) add_unique(ids, candidate.result.change.id);
+    append(ids, candidate.parts);
     return ids;
   }
 

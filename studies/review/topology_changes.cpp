@@ -32,6 +32,30 @@ std::string edit_text(const LoadResult& file, const LoadResult& changed) {
   return join(words, " ");
 }
 
+using StepsById = std::map<std::string, ChangeSteps>;
+
+/// A change may have become impossible, and then saves nothing.
+LoadResult with_changes_by_id(const ChangeGenerator& generator, const StepsById& steps,
+                              const std::vector<std::string>& ids) {
+  LoadResult design = generator.today();
+  for (const std::string& id : ids) {
+    if (LoadResult next = generator.apply(design, steps.at(id)); next.topology)
+      design = std::move(next);
+  }
+  return design;
+}
+
+/// Sets the id, title, edit and price of `change`, which leads to `changed`.
+void describe_change(const LoadResult& file, const Topology& today, const LoadResult& changed,
+                     CandidateChange& change) {
+  const ChangePrice price = price_difference(today, *changed.topology);
+  change.title = join_steps(describe_steps(today, *changed.topology));
+  change.id = change.title.english();
+  change.edit = verbatim(edit_text(file, changed));
+  change.price = describe_price(price, changed.topology->costs.currency);
+  change.price_per_year = price.unpriced.empty() ? std::optional(price.per_year) : std::nullopt;
+}
+
 class TopologyChangeLister {
  public:
   explicit TopologyChangeLister(const LoadResult& file)
@@ -62,13 +86,15 @@ class TopologyChangeLister {
     result_.topology_folder = file_.data_files.directory;
     result_.topology_yaml_with = [generator = generator_,
                                   steps = steps_by_id_](const std::vector<std::string>& ids) {
-      LoadResult design = generator->today();
-      for (const std::string& id :
-           ids) {  // a change may have become impossible, and then saves nothing
-        if (LoadResult next = generator->apply(design, steps.at(id)); next.topology)
-          design = std::move(next);
-      }
-      return design.source.text();
+      return with_changes_by_id(*generator, steps, ids).source.text();
+    };
+    result_.combine_changes = [file = file_, generator = generator_, steps = steps_by_id_,
+                               all = result_.candidate_changes](const auto& ids) {
+      CandidateChange change = *std::ranges::find(all, ids.front(), &CandidateChange::id);
+      change.finding = Message("{}; likewise {} more", change.finding, ids.size() - 1);
+      describe_change(file, *generator->today().topology,
+                      with_changes_by_id(*generator, steps, ids), change);
+      return change;
     };
     return result_;
   }
@@ -109,18 +135,19 @@ class TopologyChangeLister {
   void add(const ChangeSteps& steps, const std::string& subject, const Message& reason) {
     if (is_full()) return;
     const LoadResult changed = generator_->apply(generator_->today(), steps);
+    if (!changed.topology && !changed.errors.empty()) {
+      result_.remaining_risks.push_back(
+          {"not tried, because it is invalid: {}", describe_invalid_change(steps, changed)});
+    }
     if (!changed.topology || !seen_.insert(generator_->fingerprint(*changed.topology)).second)
       return;
-    const ChangePrice price = price_difference(today_, *changed.topology);
-    CandidateChange change{.locations = location_of(subject),
-                           .title = join_steps(describe_steps(today_, *changed.topology)),
-                           .finding = reason,
-                           .edit = verbatim(edit_text(file_, changed)),
-                           .price = describe_price(price, changed.topology->costs.currency)};
-    change.id = change.title.english();
-    if (!steps_by_id_.emplace(change.id, steps).second) return;
-    if (price.unpriced.empty()) change.price_per_year = price.per_year;
     const ChangeStep::Kind kind = steps.front().kind;
+    CandidateChange change{.locations = location_of(subject),
+                           .finding = reason,
+                           .likeness = std::to_string(static_cast<int>(kind)),
+                           .subject = subject};
+    describe_change(file_, today_, changed, change);
+    if (!steps_by_id_.emplace(change.id, steps).second) return;
     if (kind == ChangeStep::Kind::set_mode) change.not_counted = "each write waits for a replica";
     if (kind == ChangeStep::Kind::duplicate)
       change.rests_on = "the copy fails independently of the original";
@@ -133,7 +160,7 @@ class TopologyChangeLister {
   std::shared_ptr<const ChangeGenerator> generator_;
   const Topology& today_;
   ImportResult result_;
-  std::map<std::string, ChangeSteps> steps_by_id_;
+  StepsById steps_by_id_;
   std::set<std::string> seen_;  ///< fingerprints
 };
 

@@ -8,7 +8,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/search/search_space.hpp"
 #include "topologies/document/readable_name.hpp"
-#include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/changes/side_effects.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/layout/rows.hpp"
 
@@ -99,10 +99,7 @@ void add_option_factor(const Topology& today, const DesignOption& option,
                         is_input ? input_of(today, option).text_as_written : "with");
   for (std::size_t d = 0; d < finalists.size(); ++d) {
     const auto value = finalists[d].option_values.find(option.key_path);
-    if (value == finalists[d].option_values.end()) continue;
-    labels[d] = value->second;
-    if (is_input)
-      study.search->steps_by_design[d].push_back({"set {} to {}", option.name, labels[d]});
+    if (value != finalists[d].option_values.end()) labels[d] = value->second;
   }
   add_factor_if_it_differs({option.name, {}, {}}, labels, study);
 }
@@ -118,7 +115,7 @@ void set_finalists(const SearchSpace& space, const std::vector<SearchedDesign>& 
   for (const SearchedDesign& design : finalists) {
     const Topology& topology = *design.loaded->topology;
     study.designs.push_back({{}, design.loaded});
-    study.search->steps_by_design.push_back(describe_steps(today, topology));
+    study.search->steps_by_design.push_back(describe_all_steps(today, topology));
     for (const Tier& tier : tiers_and_equipment(topology)) {
       add_unique(tier_names, tier.name);
       for (const std::string& domain : space.generator().domains_for(topology, tier))

@@ -8,12 +8,14 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/purchase/purchase.hpp"
+#include "studies/rare_events/sources.hpp"
 #include "studies/run/parallel_tasks.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/search/design_score.hpp"
 #include "studies/search/search_space.hpp"
 #include "studies/study/runner.hpp"
 #include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/changes/side_effects.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {
@@ -218,11 +220,17 @@ class DesignSearch {
     std::string key = {};
     std::optional<SearchNode> node = {};
     std::vector<std::string> unpriced = {};
+    Message error = {};  ///< why the design is invalid, if it is
+    Message invalid_change = {};
   };
   void make_design(const SearchNode& parent, Attempt& attempt) const {
     SearchNode node{{std::make_shared<const LoadResult>(
                          space_.generator().apply(*parent.loaded, attempt.move->steps)),
                      attempt.move->option_values}};
+    if (!node.loaded->topology && !node.loaded->errors.empty()) {
+      attempt.error = node.loaded->errors.front().message;
+      attempt.invalid_change = describe_invalid_change(attempt.move->steps, *node.loaded);
+    }
     if (!node.loaded->topology || !space_.allows(node)) return;
     if (node.option_values == parent.option_values)
       attempt.unpriced = price_difference(parent.topology(), node.topology()).unpriced;
@@ -255,6 +263,11 @@ class DesignSearch {
                                                           parent.topology().components.size());
       for (const std::string& name : attempt.unpriced)
         add_unique(summary_.unpriced, name_without_numbering(name));
+      if (!attempt.error.empty()) {
+        ++summary_.invalid_design_count;
+        if (known_errors_.insert(without_digits(attempt.error.english())).second)
+          summary_.invalid_changes.push_back(attempt.invalid_change);
+      }
       if (!attempt.node) continue;
       cpu_s_ += attempt.node->score.cpu_s;
       SearchNode*& node = by_fingerprint_[space_.fingerprint(
@@ -384,6 +397,7 @@ class DesignSearch {
   std::deque<SearchNode> nodes_;
   std::map<std::string, SearchNode*> by_fingerprint_;  ///< null: the design is ruled out
   SearchSummary summary_;
+  std::set<std::string> known_errors_;
   double cpu_s_ = 0.0;
   double cpu_limit_s_ = 0.0;
 };
@@ -467,7 +481,7 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   SearchSummary& summary = problem.study->search.emplace(search.summary());
   summary.is_complete = summary.is_complete && !*options.interrupted;
   summary.steps_to_best_guess =
-      join_steps(describe_steps(search.today()->topology(), best->topology()));
+      join_steps(describe_all_steps(search.today()->topology(), best->topology()));
   name_searched_tiers(space, summary);
   std::vector<SearchedDesign> designs;
   for (const SearchNode* const node : finalists) {

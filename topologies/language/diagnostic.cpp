@@ -56,6 +56,7 @@ void Diagnostics::add_ineffective_key_error(const SpecKey& key, const Message& r
                                             Message hint) {
   if (!key.is_explicit()) return;
   add_error(key.key_span, Message("'{}' has no effect: {}", key.key_name, reason), std::move(hint));
+  diagnostics_.back().is_ineffective_key = true;
 }
 
 void Diagnostics::add_ineffective_key_error(const Settings& settings, const char* key,

@@ -19,6 +19,7 @@ struct Diagnostic {
   bool is_unused_entry = false;         ///< nothing refers to the entry at `span`
   bool is_missing_section = false;      ///< a required section, such as `groups`, is absent
   bool is_host_capacity_error = false;  ///< hosts are too small for their workloads
+  bool is_ineffective_key = false;      ///< see `Diagnostics::add_ineffective_key_error`
 };
 
 class Diagnostics {

@@ -87,6 +87,12 @@ SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchas
     lines.push_back({i18n("Closest"), i18n(search.steps_to_best_guess)});
   if (!search.unpriced.empty())
     warn(i18n("not tried, because they have no `cost`: {}", names(search.unpriced)));
+  if (search.invalid_design_count > 0) {
+    const std::size_t count = search.invalid_design_count;
+    lines.push_back({i18n("Not tried"),
+                     i18n(Message({count == 1, "{} invalid design ({})", "{} invalid designs ({})"},
+                                  count, join_steps(search.invalid_changes)))});
+  }
   if (!search.tiers_without_capacity.empty()) {
     warn(i18n("one member of {} is taken to carry any load; set `capacity` or `min_healthy`",
               names(search.tiers_without_capacity)));

@@ -451,7 +451,7 @@ std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
-                      const PurchaseAnalysis& purchase) {
+                      const PurchaseAnalysis& purchase, const std::string& design_path) {
   const Study& study = *loaded.study;
   Json json = json_header("plan", *loaded.base_topology->topology, Row().add("study", study.name));
   json["seed"] = study.campaign.seed;
@@ -459,6 +459,7 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
   json["confidence"] = study.plan_settings.confidence;
   json["sure"] = result.is_conclusive;
   json["chosen"] = result.chosen_index ? Json(*result.chosen_index + 1) : Json(nullptr);
+  if (!design_path.empty()) json["design_file"] = design_path;
   json["runs"] = result.total_runs;
   json["objectives"] = Json::array();
   for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {

@@ -12,7 +12,7 @@ namespace nines::report {
 std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s);
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
-                      const PurchaseAnalysis& purchase);
+                      const PurchaseAnalysis& purchase, const std::string& design_path = {});
 std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result);
 
 }  // namespace nines::report

@@ -151,6 +151,8 @@ Json search_json(const PurchaseAnalysis& purchase) {
   return {{"designs", search.simulated_design_count},
           {"complete", search.is_complete},
           {"unpriced", texts_json(search.unpriced)},
+          {"invalid_designs", search.invalid_design_count},
+          {"invalid_changes", texts_json(in_english(search.invalid_changes))},
           {"steps", steps},
           {"cheapest_without_spof", redundant ? Json(*redundant + 1) : Json(nullptr)}};
 }

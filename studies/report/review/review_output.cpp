@@ -21,7 +21,7 @@ constexpr std::size_t kNoteIndent = 14;
 bool is_command_line(const std::string& text) { return text.starts_with("--set "); }
 
 std::string markdown_of(const std::string& text) {
-  return is_command_line(text) ? markdown_code_span(text) : escape_markdown(text);
+  return is_command_line(text) ? markdown_command(text) : escape_markdown(text);
 }
 
 /// Returns `margin`, then `text` wrapped so that it stays to the right of the margin.

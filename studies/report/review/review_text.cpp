@@ -218,6 +218,11 @@ class ReviewWriter {
   std::string data_advice(const ReviewedDataChange& reviewed) const {
     const CandidateChange& change = reviewed.change;
     const Estimate& saved_s = reviewed.saved_s;
+    if (!change.effect.empty()) {
+      return i18n_("{}: {}. With {}, {}", where(change.locations), i18n_(change.finding),
+                   i18n_(change.title), i18n_(change.effect)) +
+             i18n_(". Write {}", i18n_(change.edit));
+    }
     std::string text =
         i18n_(imported_.topology_folder ? "{}: {}. If you {}, {} writes a year are lost, not {}"
                                         : "{}: {}. With {}, {} writes a year are lost, not {}",

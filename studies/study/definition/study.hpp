@@ -71,6 +71,8 @@ struct SearchSummary {
   std::vector<std::string> tiers_without_capacity = {};  ///< one member may carry any load
   std::vector<std::string> domain_orders = {};  ///< "dc-1+dc-2" explains the level "3 (2+1)"
   std::vector<std::string> unpriced = {};       ///< not bought, because the price is unknown
+  std::size_t invalid_design_count = 0;
+  std::vector<Message> invalid_changes = {};               ///< one example for each reason
   std::vector<std::vector<Message>> steps_by_design = {};  ///< from today's design
   Message steps_to_best_guess = {};  ///< to show if the selection confirms no design
   std::optional<std::size_t> cheapest_without_spof = {};

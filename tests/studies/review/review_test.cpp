@@ -374,7 +374,7 @@ TEST(Review, MarkdownKeepsTextFromTheInputAsText) {
   imported.candidate_changes[0].locations[0].path = "a`b.conf";
   const std::string markdown =
       report::review_markdown(review_configuration(imported), imported, Language::english);
-  expect_phrases(markdown, {"\n1. **", "- where: `a'b.conf:7`\n", "- write: `two`\n"});
+  expect_phrases(markdown, {"\n1. **", "- where: `` a`b.conf:7 ``\n", "- write: `two`\n"});
   for (const char* markup : {" <img>", " [link](", "\n# heading"})
     EXPECT_EQ(markdown.find(markup), std::string::npos) << markdown;
 }

@@ -1,4 +1,4 @@
-"""Purchase problems whose best design can be found by enumeration and a closed form."""
+"""Generated purchase problems. The best design of a `Problem` can be found by enumeration."""
 import dataclasses
 import itertools
 import math
@@ -83,3 +83,40 @@ class Problem:
             if unavailability <= self.limit:
                 least = min(least, cost)
         return least
+
+
+def varied_purchase(seed):
+    """Returns a topology with keys that the search has to drop, add or keep as it changes it."""
+    rng = random.Random(seed)
+    pick = rng.choice
+    burns = pick(["", "", ", destroys_data: true"])
+    backup = ", backup: {every: 1d, restore: 2h}" if burns else ""
+    store = pick([
+        f"policy: primary_replica, detection: heartbeat, failover: 20s{backup}, replication: " +
+        pick(["{lag: 1min}", "{lag: 2s, disk_lag: 1s}", "{mode: synchronous, acknowledged_by: 1}",
+              "{mode: in_sync_set, degrade_after: 9s}"]) + pick(["", ", quorum: true"]),
+        f"policy: quorum{backup}",
+        *([] if burns else ["policy: active_standby, detection: heartbeat, failover: 1min"])])
+    has_web = rng.random() < 0.25  # a second tier makes the search ten times as long
+    spread = ["domain: dc-1", "domain: {spread: [dc-1, dc-2]}"]
+    lines = [
+        "nines: 1", "types:",
+        "  server: {capacity: 100/s, cost: {run: 1000 USD/y}, "
+        f"failures: {{host: {{effect: silent, mttf: {pick([200, 400])}d, mttr: 8h}}}}}}",
+        pick(["", "  large: {like: server, capacity: 400/s, cost: {run: 1300 USD/y}}"]),
+        f"domains: {{'dc-[1..2]': {{cost: {{run: {pick([100, 2000])} USD/y}}, "
+        f"failures: {{power: {{mttf: 1y, mttr: 6h{burns}}}}}}}}}",
+        "components:", "  users: {kind: client}",
+        f"  web-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {pick(spread)}}}"
+        if has_web else "",
+        f"  db-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {pick(spread)}}}",
+        "groups:",
+        "  web: {policy: active_active, members: web-*" +
+        pick(["}", ", detection: health_check}", ", detection: perfect, min_healthy: 2}"])
+        if has_web else "",
+        f"  db: {{members: db-*, {store}}}",
+        "services: {shop: {from: users, workload: {reads: 50/s, writes: 9/s}, through: " +
+        ("[web, db]}}" if has_web else "db}}"),
+        f"objectives: {{availability: {pick([95, 99, 99.95])} %}}",
+        pick(["", "costs: {lost_write: 5 USD}"]) if "standby" not in store else ""]
+    return "\n".join(lines) + "\n"

@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import sys
@@ -11,7 +12,7 @@ import unittest
 
 import yaml
 
-from problems import YEAR_H, Problem
+from problems import YEAR_H, Problem, varied_purchase
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
 IS_LONG = "NINES_LONG" in os.environ
@@ -142,9 +143,16 @@ objectives: {availability: 99.99 %}
     def test_fewer_large_servers_replace_small_ones(self):
         self.assertIn("use large for", self.steps(SMALL_SERVERS))
 
+    def test_a_stated_lag_survives_a_change_of_the_mode_and_back(self):
+        text = DATABASE.replace("lag: 1s", "lag: 1min").replace("99.9 %}", "99.9 %, rpo: 5s}")
+        self.plan(text, "--output=best.yaml")
+        group = yaml.safe_load((self.folder / "best.yaml").read_text())["groups"]["db"]
+        self.assertNotIn("lag", group["replication"])
+
     def test_an_in_sync_set_saves_writes_without_a_third_member(self):
         self.assertEqual(self.steps(DATABASE + "costs: {lost_write: 100 USD}\n"),
-                         "move db-2 to dc-1; replicate db to an in-sync set; give up dc-2")
+                         "move db-2 to dc-1; replicate db to an in-sync set; give up dc-2; "
+                         "unset replication.lag of db")
 
     def test_a_witness_in_an_empty_site_is_cheaper_than_a_third_member(self):
         text = with_type(DATABASE, "witness: {like: server, cost: {run: 50 USD/y}}")
@@ -169,6 +177,109 @@ objectives: {availability: 99.99 %}
                   "--output=four.yaml")
         components = yaml.safe_load((self.folder / "four.yaml").read_text())["components"]
         self.assertEqual([str(components).count(site) for site in ("dc-1", "dc-2")], [2, 2])
+
+
+class Outputs(CommandTest):
+    def command(self, *arguments):
+        return subprocess.run([PROGRAM, *arguments], cwd=self.folder, text=True,
+                              capture_output=True)
+
+    def test_a_site_that_can_burn_is_given_up_or_taken_up(self):
+        text = DATABASE.replace("mttr: 8h", "mttr: 8h, destroys_data: true").replace(
+            "failover: 5s,", "failover: 5s, backup: {every: 1d, restore: 1h},")
+        self.assertIn("give up dc-2", self.steps(text.replace("99.9 %", "99 %")))
+        self.assertIn("start using dc-2", self.steps(
+            text.replace("domain: dc-2", "domain: dc-1").replace("99.9 %", "99.99 %")))
+
+    def test_invalid_designs_are_counted_and_explained(self):
+        text = DATABASE.replace("99.9 %", "99 %").replace("primary_replica", "quorum").replace(
+            "detection: perfect, failover: 5s,", "write_quorum: 2,")
+        search = self.plan(text.replace("replication: {lag: 1s}", "read_quorum: 1"))["search"]
+        self.assertEqual(search["invalid_designs"], 1)
+        self.assertEqual(search["invalid_changes"],
+                         ["remove db-2: 'write_quorum' is 2; group 'db' has 1 member"])
+        self.assertIn("Not tried", self.command("plan", "shop.yaml").stdout)
+
+    def test_no_output_overwrites_another_and_the_json_names_the_file(self):
+        (self.folder / "shop-chosen.yaml").write_text("mine")
+        self.assertEqual(self.plan(RACKS)["design_file"], "shop-chosen-2.yaml")
+        for options in (["-o", "x", "--report", "./x"], ["--json", "-o", "-"]):
+            self.assertEqual(self.command("plan", "shop.yaml", *options).returncode, 2)
+
+    def test_many_like_weak_points_are_advised_together(self):
+        names = [f"t{i}" for i in range(25)]
+        (self.folder / "shop.yaml").write_text(yaml.safe_dump({
+            "nines": 1, "services": {"shop": {"from": "users", "through": names}},
+            "components": {"users": {"kind": "client"}} | {
+                f"{t}-1": {"kind": "node", "failures": {"f": {"mttf": "1y", "mttr": "3h"}}}
+                for t in names},
+            "groups": {t: {"policy": "active_active", "members": f"{t}-*"} for t in names}}))
+        advice = self.nines("review", "shop.yaml")["changes"][0]
+        self.assertEqual(advice["verdict"], "advised")
+        self.assertIn("add t0-2, t1-2", advice["title"])
+        self.assertAlmostEqual(advice["saves_per_year_s"]["shop"]["value"] / 3600, 75, delta=10)
+
+    def test_a_backtick_in_a_name_stays_in_the_printed_option(self):
+        (self.folder / "shop.yaml").write_text(DATABASE.replace("db-", "d`b-").replace(
+            "  d`b-2: {kind: node, type: server, domain: dc-2}\n", ""))
+        self.assertRegex(self.command("review", "shop.yaml", "--markdown").stdout,
+                         r"`` --set 'components.d`b-2=.* ``")
+
+    def test_a_study_is_validated(self):
+        (self.folder / "base.yaml").write_text(DATABASE)
+        (self.folder / "study.yaml").write_text(
+            "nines-study: 1\ntopology: base.yaml\nfactors: {n: {count: db, values: [2, 3]}}\n")
+        self.assertIn("valid: 1 factor, 2 designs", self.command("validate", "study.yaml").stdout)
+
+
+class Steps(CommandTest):
+    """Compares the input with the written file, key by key."""
+    # The keys that a step names in other words.
+    PHRASES = {"domain": "move ", "type": "use ", "replication.mode": "replicate ",
+               "backups": "back up ", "witness": "the witness of "}
+
+    def entries(self, path):
+        def flatten(value, prefix):
+            if not isinstance(value, dict):
+                return {prefix[:-1]: value if isinstance(value, list) else [value]}
+            return {k: v for key, inner in value.items() if key != "source"
+                    for k, v in flatten(inner, f"{prefix}{key}.").items()}
+        written = subprocess.run([PROGRAM, "validate", path, "--write"], cwd=self.folder,
+                                 capture_output=True, check=True).stdout
+        return {(section, name): flatten(entry, "")
+                for section, entries in yaml.safe_load(written).items()
+                if isinstance(entries, dict) and section != "types"
+                for name, entry in entries.items()}
+
+    def test_every_difference_is_named(self):
+        differences = 0
+        for seed in range(200 if IS_LONG else 6):
+            text = varied_purchase(seed)
+            result = self.plan(text, "--output=best.yaml")
+            if result["chosen"] is None:
+                continue
+            steps = result["search"]["steps"][result["chosen"] - 1]
+            if "spread" not in text:  # only `plan` accepts an empty domain
+                (self.folder / "shop.yaml").write_text(text.replace("dc-[1..2]", "dc-1"))
+            before, after = self.entries("shop.yaml"), self.entries("best.yaml")
+            new_or_gone = {name for _, name in before.keys() ^ after.keys()}
+            for entry in before.keys() | after.keys():
+                own = [s for s in steps if entry[1] in re.split("[ ,;]+", s)]
+                if entry not in before or entry not in after:
+                    differences += 1
+                    self.assertTrue(own, (seed, entry, steps))
+                    continue
+                for key in before[entry].keys() | after[entry].keys():
+                    old, new = ([v for v in side[entry].get(key, []) if v not in new_or_gone]
+                                for side in (before, after))
+                    words = [key] + [p for k, p in self.PHRASES.items() if key.startswith(k)]
+                    if key.startswith(("cost.", "capacity")):
+                        words.append("use ")
+                    differences += old != new
+                    self.assertTrue(old == new or any(w in s for s in own for w in words),
+                                    (seed, entry, key, old, new, steps))
+        print(f"{differences} differences")
+        self.assertGreater(differences, 0)
 
 
 class Optimum(CommandTest):

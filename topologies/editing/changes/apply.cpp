@@ -55,7 +55,7 @@ class ChangeGenerator::Editor {
         return set_key(target, {"type"}, yaml_scalar(value, true));
       case ChangeStep::Kind::set_mode: {
         const LoadResult before = reloaded(design_, edit_);
-        return before.topology && adopt(with_replication_mode(before, target, value));
+        return adopt(before) && adopt(with_replication_mode(before, target, value));
       }
       case ChangeStep::Kind::add_witness:
         return add_witness(target, value);
@@ -76,9 +76,14 @@ class ChangeGenerator::Editor {
     });
   }
 
+  /// Returns a design without a topology. It has errors if a step has led to an invalid design.
+  LoadResult failure() const { return invalid_.value_or(LoadResult{design_.source}); }
+
   LoadResult finish() {
     LoadResult changed = without_empty_domains(reloaded(design_, edit_));
     if (!adopt(changed)) return changed;
+    for (const TopologyGroup& group : changed.topology->groups)
+      restore_stated_keys(*changed.topology, group);
     for (const TopologyComponent& component : changed.topology->components) {
       if (!restore_ownership(component)) return {design_.source};
     }
@@ -95,7 +100,36 @@ class ChangeGenerator::Editor {
   bool adopt(const LoadResult& changed) {
     if (changed.topology && changed.source.text() != edit_.text())
       edit_ = EditableYamlText(changed.source.text());
+    if (!changed.topology) invalid_ = changed;
     return changed.topology != nullptr;
+  }
+
+  /// A group drops the keys that another replication mode or a single member cannot use. If it
+  /// comes back, it gets the values of today's file again, and not the defaults of the editor.
+  void restore_stated_keys(const Topology& changed, const TopologyGroup& group) {
+    const std::string& name = group.declared_name();
+    const Topology& today = *generator_.today_.topology;
+    const auto stated = std::ranges::find(today.groups, group.name, &TopologyGroup::name);
+    const Topology& parent = *design_.topology;
+    const auto last = std::ranges::find(parent.groups, group.name, &TopologyGroup::name);
+    if (stated == today.groups.end() || last == parent.groups.end()) return;
+    const std::vector<std::string> modes = replication_modes(changed, group);
+    const bool is_in_stated_mode = modes == replication_modes(today, *stated);
+    const bool regains_mode = is_in_stated_mode && modes != replication_modes(parent, *last);
+    const bool regains_peer = last->members.size() == 1 && group.members.size() > 1;
+    if (!regains_mode && !regains_peer) return;
+    const YamlValue& root = generator_.today_.root;
+    for (const auto& [key, value] :
+         find_node(root, {"groups", locate_entry(root, name)->key})->entries) {
+      const bool was_dropped = key.text == "replication"
+                                   ? is_in_stated_mode
+                                   : regains_peer && !last->source->is_explicit(key.text);
+      EditableYamlText trial = edit_;
+      if (was_dropped && split_from_name_range(trial, name) &&
+          set_uncited_value(trial, {"groups", name, key.text}, to_flow_yaml(value)) &&
+          reloaded(design_, trial).topology)
+        edit_ = std::move(trial);
+    }
   }
   bool set_key(const std::string& name, const KeyPath& keys, const std::string& value) {
     if (!split_from_name_range(edit_, name)) return false;
@@ -133,6 +167,7 @@ class ChangeGenerator::Editor {
     for (const std::string& name : members_of(key_path.substr(name_begin)))
       removal.removals.push_back(key_path.substr(0, name_begin) + name);
     const LoadResult after = apply_what_if(before, removal).loaded;
+    if (!after.topology && !after.errors.empty()) invalid_ = after;
     if (!before.topology || !after.topology ||
         after.topology->services.size() != before.topology->services.size())
       return false;
@@ -185,19 +220,24 @@ class ChangeGenerator::Editor {
   const ChangeGenerator& generator_;
   const LoadResult& design_;
   EditableYamlText edit_;
+  std::optional<LoadResult> invalid_;
 };
 
 LoadResult ChangeGenerator::apply(const LoadResult& design, const ChangeSteps& steps) const {
   Editor editor(*this, design);
   for (const ChangeStep& step : steps) {
-    if (!editor.apply(step)) return {design.source};
+    if (!editor.apply(step)) return editor.failure();
   }
   return editor.finish();
 }
 
 LoadResult without_empty_domains(LoadResult file) {
+  // The keys of an empty domain have no effect either, such as its `destroys_data`.
+  const auto may_be_about_empty_domain = [](const Diagnostic& error) {
+    return error.is_unused_entry || error.is_ineffective_key;
+  };
   while (!file.topology && file.partial_topology &&
-         std::ranges::all_of(file.errors, &Diagnostic::is_unused_entry)) {
+         std::ranges::all_of(file.errors, may_be_about_empty_domain)) {
     const Topology& topology = *file.partial_topology;
     const auto members = topology.members_by_domain();
     const std::set<ComponentOrGroupRef> needed = topology.depended_on_components_and_groups();
@@ -208,7 +248,9 @@ LoadResult without_empty_domains(LoadResult file) {
         empty.push_back(topology.components[d].name);
     }
     EditableYamlText edit(file.source.text());
-    if (empty.size() < file.errors.size() || !remove_elements(edit, empty)) break;
+    if (std::ssize(empty) < std::ranges::count_if(file.errors, &Diagnostic::is_unused_entry) ||
+        !remove_elements(edit, empty))
+      break;
     file = reloaded(file, edit);
   }
   return file;

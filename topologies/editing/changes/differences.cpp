@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "topologies/editing/changes/side_effects.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/element_entries.hpp"
@@ -101,6 +102,19 @@ std::vector<Message> describe_steps(const Topology& from, const Topology& to) {
   return steps;
 }
 
+Message describe_invalid_change(const ChangeSteps& steps, const LoadResult& invalid) {
+  std::vector<std::string> targets;
+  for (const ChangeStep& step : steps) add_unique(targets, strip_domain_prefix(step.target));
+  const std::string names = join(targets, ", ");
+  const auto is_only = [&](ChangeStep::Kind kind) {
+    return std::ranges::count(steps, kind, &ChangeStep::kind) == std::ssize(steps);
+  };
+  const Message change = is_only(ChangeStep::Kind::remove)
+                             ? Message("remove {}", names).in_context("step")
+                             : Message("change {}", names).in_context("step");
+  return {"{}: {}", change, invalid.errors.front().message};
+}
+
 Message join_steps(const std::vector<Message>& steps) {
   Message text;
   for (const Message& step : steps) text = text.empty() ? step : Message("{}; {}", text, step);
@@ -162,8 +176,7 @@ std::optional<WhatIf> as_what_if(const LoadResult& from, const LoadResult& to) {
     }
   }
   const LoadResult result = apply_what_if(from, what_if).loaded;
-  if (!result.topology || !diff_designs(*result.topology, *to.topology).empty())
-    return std::nullopt;
+  if (!result.topology || !have_equal_keys(*result.topology, *to.topology)) return std::nullopt;
   return what_if;
 }
 

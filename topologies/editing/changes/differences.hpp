@@ -13,6 +13,8 @@ namespace nines {
 
 /// Returns steps such as "add web-4 in dc-2" and "give up dc-3".
 std::vector<Message> describe_steps(const Topology& from, const Topology& to);
+/// Says what was tried and why the result, `invalid`, is no design: "remove db-2: …".
+Message describe_invalid_change(const ChangeSteps& steps, const LoadResult& invalid);
 /// Returns the steps as one phrase.
 Message join_steps(const std::vector<Message>& steps);
 /// Returns "1,620 USD a year more", "nothing to buy" or "unpriced: lb-2".

@@ -68,7 +68,8 @@ class ChangeGenerator {
   /// has become one. Empty if there is none.
   ChangeSteps smallest_fix(const LoadResult& design, const std::string& name) const;
 
-  /// Returns the changed design, whose text keeps its comments. It has no topology on failure.
+  /// Returns the changed design, whose text keeps its comments. It has no topology on failure,
+  /// and then has errors unless the steps are ruled out.
   LoadResult apply(const LoadResult& design, const ChangeSteps& steps) const;
 
   /// Returns a text that is equal for designs that differ only in names or in equal domains.

@@ -157,9 +157,15 @@ bool link_cluster_members(EditableYamlText& edit, const Topology& topology) {
 
 /// Returns the first unused name with the stem of `original` and a number from 2, e.g. "web-3".
 std::string next_clone_name(const EditableYamlText& edit, const std::string& original) {
+  // In "t0-1" or "dc2-web-1", only the last number counts the peers.
+  const std::size_t dash = original.find_last_not_of("0123456789");
+  const bool ends_with_count =
+      dash != std::string::npos && dash > 0 && original[dash] == '-' && dash + 1 < original.size();
+  const std::string stem =
+      ends_with_count ? original.substr(0, dash) : name_without_numbering(original);
   std::string clone;
   for (int number = 2; clone.empty() || locate_entry(edit.root(), clone); ++number)
-    clone = name_without_numbering(original) + "-" + std::to_string(number);
+    clone = stem + "-" + std::to_string(number);
   return clone;
 }
 
