@@ -89,20 +89,21 @@ std::optional<double> parse_regression_tolerance(const CompareOptions& options) 
 }
 
 /// An imported system may be very large, so a CPU budget limits its default number of runs.
-Comparison simulate_designs(const CompareOptions& options, const LoadedDesigns& inputs,
+Comparison simulate_designs(const CompareOptions& options,
+                            const std::vector<DesignToCompare>& designs, bool has_import,
                             Campaign& campaign) {
   constexpr double kImportCpuBudget_s = 16.0;
   const std::uint32_t runs_per_replication =
-      inputs.has_import && options.runs == 0
-          ? fit_comparison_to_cpu_budget(inputs.designs, kImportCpuBudget_s, campaign)
+      has_import && options.runs == 0
+          ? fit_comparison_to_cpu_budget(designs, kImportCpuBudget_s, campaign)
           : kRunsPerBlock;
   StatusLine status(options.output);
   const auto show_progress = [&](double fraction_done) {
     disable_forced_exit();
-    status.show(fmt::format("{} topologies", inputs.designs.size()), fraction_done);
+    status.show(fmt::format("{} topologies", designs.size()), fraction_done);
   };
   Comparison comparison =
-      compare_designs(inputs.designs, campaign, show_progress, runs_per_replication,
+      compare_designs(designs, campaign, show_progress, runs_per_replication,
                       options.runs == 0 ? parse_regression_tolerance(options) : std::nullopt);
   status.clear();
   return comparison;
@@ -171,21 +172,47 @@ int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesi
 }
 
 /// Adds the new single points of failure if there is a check, and drops the accepted findings.
-void settle_findings(const CompareOptions& options, LoadedDesigns& inputs) {
+/// Returns the names after `--accept` that match none of them.
+std::vector<std::string> settle_findings(const CompareOptions& options, LoadedDesigns& inputs) {
   std::vector<std::string> unused = options.accepted_findings;
   for (std::size_t i = 1; i < inputs.origins.size(); ++i) {
     report::DesignOrigin& origin = inputs.origins[i];
+    append(origin.accepted_findings, options.accepted_findings);
+    inputs.designs[i].accepted_findings = origin.accepted_findings;
     if (!options.regression_tolerance.empty() &&
-        inputs.topologies[i]->input_hash != inputs.topologies[0]->input_hash)
-      append(origin.findings, find_new_spofs(*inputs.topologies[0], *inputs.topologies[i]));
+        inputs.topologies[i]->input_hash != inputs.fair_baselines[i]->input_hash)
+      append(origin.findings, find_new_spofs(*inputs.fair_baselines[i], *inputs.topologies[i]));
     std::erase_if(origin.findings, [&](const CheckFinding& finding) {
       std::erase(unused, finding.name);
-      return contains(options.accepted_findings, finding.name) ||
-             contains(origin.accepted_findings, finding.name);
+      return contains(origin.accepted_findings, finding.name);
     });
   }
+  return unused;
+}
+
+void warn_of_unused_names(const std::vector<std::string>& unused) {
   for (const std::string& name : unused)
     report::print_stderr("warning: --accept {}: there is no such finding\n", name);
+}
+
+/// Finds the services that are no worse than in the first design once that has the same volumes.
+void find_costs_of_new_volumes(const CompareOptions& options, double tolerance, Campaign campaign,
+                               LoadedDesigns& inputs, std::size_t i) {
+  const auto& fair = inputs.fair_baselines[i];
+  if (fair->input_hash == inputs.topologies[0]->input_hash) return;
+  std::vector<std::string>& names = inputs.origins[i].costs_of_new_volumes;
+  for (const TopologyService& service : fair->services)
+    names.push_back(
+        regression_name({ComparedMeasure::unavailability, service.name, {}, {}, {}, {}}));
+  if (fair->input_hash != inputs.topologies[i]->input_hash) {
+    const Comparison comparison = simulate_designs(
+        options, {{"", &fair->system(), fair.get(), true}, inputs.designs[i]}, true, campaign);
+    for (const DesignDifference& d : comparison.designs[1].differences) {
+      if (judge_regression(d, tolerance) != RegressionVerdict::within_margin)
+        std::erase(names, regression_name(d));
+    }
+  }
+  append(inputs.designs[i].accepted_findings, names);
 }
 
 /// Prints what only `--strict` rejects, and returns the exit code.
@@ -197,14 +224,14 @@ int report_doubts(const std::vector<std::string>& doubts, const CompareOptions& 
   return options.is_strict && !doubts.empty() ? kCheckFailed : kSuccess;
 }
 
-int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, double tolerance,
+int check_comparison(const report::CheckOutcome& outcome, const LoadedDesigns& inputs,
                      const CompareOptions& options) {
-  const std::vector<std::string> regressions =
-      report::find_regressions(comparison, inputs.invalid_designs, inputs.origins, tolerance);
+  const std::vector<std::string>& regressions = outcome.regressions;
+  for (const CheckFinding& finding : outcome.accepted)
+    report::print_stderr("--check: accepted: {}\n", finding.text);
   for (const std::string& message : regressions) report::print_stderr("--check: {}\n", message);
   std::vector<std::string> doubts = report::finding_sentences(inputs.origins);
-  if (regressions.empty())
-    append(doubts, report::find_undecided_regressions(comparison, tolerance));
+  append(doubts, outcome.doubts);
   const int code_of_doubts = report_doubts(doubts, options);
   if (regressions.empty()) return code_of_doubts;
   for (const report::DesignOrigin& origin : inputs.origins) {
@@ -226,12 +253,16 @@ int execute_compare(const CompareOptions& options) {
   if (!check_prices_share_currency(inputs)) return kBadInput;
   warn_of_missing_services(inputs);
   Campaign campaign = make_campaign(options, *inputs.topologies[0]);
-  settle_findings(options, inputs);
+  std::vector<std::string> unused_names = settle_findings(options, inputs);
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
+    warn_of_unused_names(unused_names);
     print_without_simulating(options, inputs, campaign);
     return report_doubts(report::finding_sentences(inputs.origins), options);
   }
-  const Comparison comparison = simulate_designs(options, inputs, campaign);
+  for (std::size_t i = 1; tolerance && i < inputs.designs.size(); ++i)
+    find_costs_of_new_volumes(options, *tolerance, campaign, inputs, i);
+  const Comparison comparison =
+      simulate_designs(options, inputs.designs, inputs.has_import, campaign);
   if (comparison.designs.front().outcome.summary.runs == 0) {
     report::print_stderr(
         "Nothing to compare: stopped before every topology had completed {} runs.\n",
@@ -240,8 +271,12 @@ int execute_compare(const CompareOptions& options) {
   }
   report::write_output("-", format_comparison(options, inputs, comparison, campaign));
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
+  const report::CheckOutcome outcome = report::judge_comparison(
+      comparison, inputs.invalid_designs, inputs.origins, tolerance.value_or(kNever));
+  for (const CheckFinding& finding : outcome.accepted) std::erase(unused_names, finding.name);
+  warn_of_unused_names(unused_names);
   if (!tolerance) return report_doubts(report::finding_sentences(inputs.origins), options);
-  return check_comparison(comparison, inputs, *tolerance, options);
+  return check_comparison(outcome, inputs, options);
 }
 
 }  // namespace
@@ -292,7 +327,8 @@ void add_compare_command(Command& program) {
                   "a finding, such as a new single point of failure");
   command
       .add_option("--accept", options->accepted_findings,
-                  "Accept a finding of the check by its name, such as spof:web. Repeatable")
+                  "Accept a reason for which the check fails by its name, such as spof:web or "
+                  "downtime:shop. Repeatable")
       .one_value_per_occurrence();
   add_time_limit_option(command);
   command.set_action([options] { return execute_compare(*options); });

@@ -183,6 +183,24 @@ report::DesignOrigin origin_of(const std::vector<ComparedSide>& sides, std::size
   return origin;
 }
 
+/// A pod with a volume is down for longer, but one that comes back empty has not recovered.
+LazilyCompiledTopologyPtr baseline_with_volumes_of(const LoadedInput& baseline,
+                                                   const LoadedInput& design,
+                                                   const InputOptions& options) {
+  if (!baseline.imported || !design.imported) return baseline.loaded.topology;
+  ImportOptions import = import_options_of(options);
+  for (const auto& [name, kind] : design.imported->workloads_with_volumes) {
+    if (!baseline.imported->workloads_with_volumes.contains(name)) import.new_volumes[name] = kind;
+  }
+  if (import.new_volumes.empty()) return baseline.loaded.topology;
+  const ImportResult imported = import_configuration(baseline.imported->sources, import);
+  WhatIf what_if = options.what_if;
+  std::erase_if(what_if.removals,
+                [&](const auto& name) { return contains(imported.removed_dependencies, name); });
+  const LoadResult loaded = apply_what_if(load_imported_topology(imported), what_if).loaded;
+  return loaded.topology ? loaded.topology : baseline.loaded.topology;
+}
+
 /// Prints each warning once, at its place in the last design that has it. If nothing is simulated,
 /// prints only the warnings that the baseline does not have.
 void print_import_warnings(std::vector<ComparedSide>& sides, bool only_new) {
@@ -230,7 +248,10 @@ LoadedDesigns load_designs(const InputOptions& options) {
     loaded.files.push_back(sides[i].file);
     loaded.topologies.push_back(topology);
     loaded.origins.push_back(origin_of(sides, i));
-    loaded.designs.push_back({loaded.origins.back().name, &topology->system(), topology.get()});
+    loaded.designs.push_back({loaded.origins.back().name, &topology->system(), topology.get(),
+                              sides[i].input.imported.has_value()});
+    loaded.fair_baselines.push_back(
+        baseline_with_volumes_of(sides[0].input, sides[i].input, options));
   }
   if (auto& difference = loaded.origins.back().difference;
       difference && options.files.size() == 1 && sides.back().name.empty()) {

@@ -12,12 +12,14 @@
 
 namespace nines::cli {
 
-/// The designs to compare. The first four vectors are parallel and hold only the valid designs.
+/// The designs to compare. The first five vectors are parallel and hold only the valid designs.
 struct LoadedDesigns {
   std::vector<std::string> files;
   std::vector<LazilyCompiledTopologyPtr> topologies;
   std::vector<DesignToCompare> designs;
   report::DesignOrigins origins;
+  /// The first design with the persistent volumes that this one has gained; otherwise as it is.
+  std::vector<LazilyCompiledTopologyPtr> fair_baselines;
   std::vector<report::SkippedInvalidDesign> invalid_designs;
   bool has_import = false;     ///< some argument, valid or not, is a configuration
   bool is_first_plan = false;  ///< the only design is a Terraform plan that creates everything

@@ -180,7 +180,13 @@ double design_undersampling_margin(const DesignResultView& design, std::size_t s
     if (kind == ComparedMeasure::unavailability) return undersampling_margin(s, s.unavailability);
     const bool is_request_measure =
         kind == ComparedMeasure::failed_requests_per_year && s.failed_requests_per_year;
-    return is_request_measure ? undersampling_margin(s, *s.failed_requests_per_year) : 0.0;
+    if (!is_request_measure) return 0.0;
+    // The warnings are about outages, which may explain few of the requests that fail.
+    const double share = failed_request_share(s).value_or(Estimate{0.0, 0.0, 0.0}).value;
+    const double margin = undersampling_margin(s, *s.failed_requests_per_year);
+    if (!(share > s.unavailability.high)) return margin;
+    return std::min(margin, undersampling_margin(s, s.unavailability) / share *
+                                s.failed_requests_per_year->value);
   };
   return sum_over_services_and_groups(
       design, service, measure, service_term,

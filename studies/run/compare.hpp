@@ -73,6 +73,8 @@ struct DesignDifference {
   /// Too few blocks differed for a paired confidence interval, so a wider one was built from the
   /// intervals of the two designs.
   bool uses_separate_intervals = false;
+  /// Growth up to this much is no regression, whatever its share of the baseline.
+  double negligible_growth = 0.0;
   bool is_significant() const { return difference.low > 0 || difference.high < 0; }
   bool is_of_whole_service() const { return service.find('/') == std::string::npos; }
 };
@@ -81,6 +83,9 @@ enum class RegressionVerdict : unsigned char { within_margin, undecided, worse }
 /// Tells whether the downtime, failed requests or lost writes grow by more than `margin`, a share
 /// of the baseline. Other measures, and request classes, are always `within_margin`.
 RegressionVerdict judge_regression(const DesignDifference& d, double margin);
+/// Returns the name under which a user accepts the regression: "downtime:shop", which covers the
+/// failed requests too, or "lost-writes".
+std::string regression_name(const DesignDifference& d);
 
 struct ComparedDesign {
   std::string name;
@@ -102,6 +107,9 @@ struct DesignToCompare {
   std::string name;
   const System* system = nullptr;
   const Topology* topology = nullptr;  ///< for checks against cut sets; may be null
+  /// Between imports without objectives, less than a minute a year is no regression.
+  bool is_imported = false;
+  std::vector<std::string> accepted_findings = {};  ///< a check does not wait for these
 };
 
 struct DesignResultView {

@@ -2,7 +2,9 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/failed_requests.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/assumption_check.hpp"
@@ -16,6 +18,8 @@ constexpr double kRegressionCheckCpuBudget_s = 60.0;
 // A check looks at its intervals repeatedly, so it stops only if they would decide even when this
 // much wider. For ten looks at 95 %, that is Pocock's boundary (Biometrika 64, 1977).
 constexpr double kRepeatedLookWidening = 1.3;
+// An import's failure rates are guesses, so seconds a year tell nothing about the real system.
+constexpr double kNegligibleDowntimeOfImport_s = 60.0;
 
 /// The summaries of the same block of runs in every design.
 struct BlockOfAllDesigns final : BlockSummary {
@@ -70,7 +74,9 @@ class ComparisonRunner {
 
   Comparison run(std::optional<double> margin) {
     add_plain_runs(campaign_.runs);
-    for (std::size_t i = 0; i < designs_.size() && samples_rare_events(campaign_.sampling); ++i)
+    const bool is_settled = margin && are_all_differences_negligible();
+    for (std::size_t i = 0;
+         i < designs_.size() && samples_rare_events(campaign_.sampling) && !is_settled; ++i)
       add_rare_event_blocks(i, campaign_.rare_event_blocks);
     update_estimates();
     while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) update_estimates();
@@ -138,15 +144,63 @@ class ComparisonRunner {
       design.differences =
           compute_measure_differences({*inputs_[0].system, designs_[0].estimates, blocks_[0]},
                                       {system, design.estimates, blocks_[i]}, campaign_.confidence);
+      if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }
+  }
+
+  void adapt_differences_of_imports(std::size_t i) {
+    ComparedDesign& design = designs_[i];
+    // An import follows writes only where they can be lost, so one side may lack the measure. The
+    // findings about data judge that case.
+    const auto before = total_lost_writes(designs_[0].estimates);
+    const auto after = total_lost_writes(design.estimates);
+    if (before.has_value() != after.has_value()) {
+      const Estimate a = before.value_or(Estimate{0.0, 0.0, 0.0});
+      const Estimate b = after.value_or(Estimate{0.0, 0.0, 0.0});
+      design.differences.push_back({ComparedMeasure::lost_writes_per_year,
+                                    "",
+                                    a,
+                                    b,
+                                    {b.value - a.value, b.low - a.high, b.high - a.low},
+                                    {},
+                                    false,
+                                    kNever});
+    }
+    if (inputs_[0].topology->objectives.any_set() || inputs_[i].topology->objectives.any_set())
+      return;
+    for (DesignDifference& d : design.differences) {
+      if (d.measure == ComparedMeasure::unavailability) {
+        d.negligible_growth = kNegligibleDowntimeOfImport_s / kYear_s;
+      } else if (d.measure == ComparedMeasure::failed_requests_per_year &&
+                 d.alternative.value > 0) {
+        const auto& service =
+            *std::ranges::find(design.estimates.services, d.service, &ServiceEstimates::name);
+        d.negligible_growth = kNegligibleDowntimeOfImport_s * d.alternative.value /
+                              failed_request_time_per_year_s(service).value;
+      }
+    }
+  }
+
+  /// Rare-event sampling would then only measure how far below a minute a year they are.
+  bool are_all_differences_negligible() {
+    if (!std::ranges::all_of(inputs_, &DesignToCompare::is_imported)) return false;
+    update_estimates();
+    return std::ranges::all_of(designs_, [](const ComparedDesign& design) {
+      return std::ranges::all_of(design.differences, [](const DesignDifference& d) {
+        const bool is_checked =
+            d.measure != ComparedMeasure::outages_per_year && d.is_of_whole_service();
+        return !is_checked || kRepeatedLookWidening * d.difference.high < d.negligible_growth;
+      });
+    });
   }
 
   /// One regression decides the check, whatever the other measures do.
   bool needs_more_runs(double margin) const {
     bool is_undecided = false;
-    for (const ComparedDesign& design : designs_) {
-      if (design.outcome.stop_reason != StopReason::run_limit) return false;
-      for (DesignDifference d : design.differences) {
+    for (std::size_t i = 0; i < designs_.size(); ++i) {
+      if (designs_[i].outcome.stop_reason != StopReason::run_limit) return false;
+      for (DesignDifference d : designs_[i].differences) {
+        if (contains(inputs_[i].accepted_findings, regression_name(d))) continue;
         const double value = d.difference.value;
         d.difference = map_increasing(
             d.difference, [&](double x) { return value + kRepeatedLookWidening * (x - value); });
@@ -194,10 +248,15 @@ RegressionVerdict judge_regression(const DesignDifference& d, double margin) {
   // Equal values mean that the change did not affect the measure in any run or branch.
   if (!is_checked || d.alternative.value == d.baseline.value)
     return RegressionVerdict::within_margin;
-  const double allowed = margin * d.baseline.value;
+  const double allowed = std::max(margin * d.baseline.value, d.negligible_growth);
   if (d.difference.low > allowed) return RegressionVerdict::worse;
   return d.difference.high <= allowed ? RegressionVerdict::within_margin
                                       : RegressionVerdict::undecided;
+}
+
+std::string regression_name(const DesignDifference& d) {
+  return d.measure == ComparedMeasure::lost_writes_per_year ? "lost-writes"
+                                                            : "downtime:" + d.service;
 }
 
 bool is_worse_with_typical_values(const ComparedDesign& baseline, const ComparedDesign& design,
@@ -218,7 +277,9 @@ bool is_worse_with_typical_values(const ComparedDesign& baseline, const Compared
   constexpr double kNoise = 1.1;
   const double baseline_growth = std::max(0.0, growth_in(baseline));
   const double excess = growth_in(design) - kNoise * baseline_growth;
-  return excess > 0 && d.difference.value + excess > margin * (d.baseline.value + baseline_growth);
+  return excess > 0 &&
+         d.difference.value + excess >
+             std::max(margin * (d.baseline.value + baseline_growth), d.negligible_growth);
 }
 
 std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
@@ -251,8 +312,8 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
   for (std::size_t d = 0; campaign.checks_assumptions && d < designs.size(); ++d) {
     ComparedDesign& compared = comparison.designs[d];
     if (designs[d].topology == nullptr) continue;
-    check_assumptions(*designs[d].topology, *designs[d].system, campaign,
-                      compared.outcome.summary.runs, compared.estimates);
+    check_assumptions(*designs[d].topology, campaign, compared.outcome.summary.runs,
+                      compared.estimates);
   }
   return comparison;
 }

@@ -1,12 +1,31 @@
 #include "studies/report/format/markdown.hpp"
 
+#include <algorithm>
+
 namespace nines::report {
 
+namespace {
+
+std::size_t backticks_at(std::string_view text, std::size_t at) {
+  return std::min(text.find_first_not_of('`', at), text.size()) - at;
+}
+
+}  // namespace
+
+std::string markdown_command(std::string_view command) {
+  std::string text(command);
+  std::ranges::replace_if(
+      text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  std::string fence = "`";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  const std::string padding = fence.size() > 1 ? " " : "";
+  return fence + padding + text + padding + fence;
+}
+
 std::string markdown_code_span(std::string_view name) {
-  std::string out = "`";
-  for (const char c : name)
-    out += c == '`' ? "'" : c == '|' ? "¦" : c == '\n' || c == '\r' ? " " : std::string{c};
-  return out + "`";
+  std::string text;
+  for (const char c : name) text += c == '|' ? "¦" : std::string{c};
+  return markdown_command(text);
 }
 
 std::string escape_markdown(std::string_view text) {
@@ -14,11 +33,16 @@ std::string escape_markdown(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
-    const std::size_t close = c == '`' ? text.find('`', i + 1) : std::string_view::npos;
-    if (close != std::string_view::npos && close > i + 1) {
+    const std::size_t fence = backticks_at(text, i);
+    const std::size_t close =
+        fence > 0 ? text.find(text.substr(i, fence), i + fence) : std::string_view::npos;
+    if (close != std::string_view::npos) {
+      std::string_view code = text.substr(i + fence, close - i - fence);
+      if (fence > 1 && code.size() > 2 && code.starts_with(' ') && code.ends_with(' '))
+        code = code.substr(1, code.size() - 2);
       if (out.ends_with('`')) out += ' ';  // two backticks in a row would be one delimiter
-      out += markdown_code_span(text.substr(i + 1, close - i - 1));
-      i = close;
+      out += markdown_code_span(code);
+      i = close + fence - 1;
       continue;
     }
     if (kMarkup.find(c) != std::string_view::npos) out += '\\';

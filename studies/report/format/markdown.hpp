@@ -7,6 +7,8 @@
 
 namespace nines::report {
 
+/// A code span that can be copied into a shell as it is. It is not safe in a table.
+std::string markdown_command(std::string_view command);
 std::string markdown_code_span(std::string_view name);
 
 /// Escapes a sentence and puts it on one line. Parts between backticks remain code spans.

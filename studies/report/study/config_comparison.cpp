@@ -79,12 +79,25 @@ std::vector<LabelledChanges> labelled_changes(const ConfigDifference& difference
   return lists;
 }
 
+std::vector<std::string> dropped_sentences(const ConfigDifference& difference) {
+  std::vector<std::string> sentences;
+  for (const CheckFinding& finding : difference.dropped) sentences.push_back(finding.text);
+  return sentences;
+}
+
+/// Returns "cart" for "Deployment `cart`".
+std::string name_of_object(const std::string& object) {
+  const std::size_t begin = object.find('`') + 1;
+  return object.substr(begin, object.find('`', begin) - begin);
+}
+
 SummaryLines config_difference_lines(const ConfigDifference& difference) {
   SummaryLines lines;
   for (const auto& [label, items] : labelled_changes(difference)) {
     for (const std::string& item : items) lines.push_back({fmt::format("{}:", label), item});
   }
-  for (const std::string& sentence : shortened_list(difference.dropped, kMaxListedChanges))
+  for (const std::string& sentence :
+       shortened_list(dropped_sentences(difference), kMaxListedChanges))
     lines.push_back({"Warning:", sentence, SummaryTone::warning});
   return lines;
 }
@@ -108,45 +121,46 @@ std::set<std::string> request_path_group_names(const Topology& topology,
 }
 
 /// Names the groups that requests no longer pass through. If as many are new, they were renamed.
-std::vector<std::string> describe_shortened_paths(const Topology& baseline, const Topology& design,
-                                                  const std::vector<ConfigChange>& changes) {
-  std::vector<std::string> sentences;
+std::vector<CheckFinding> describe_shortened_paths(const Topology& baseline, const Topology& design,
+                                                   const std::vector<ConfigChange>& changes) {
+  std::vector<CheckFinding> sentences;
   for (const TopologyService& service : baseline.services) {
     const auto other = std::ranges::find(design.services, service.name, &TopologyService::name);
-    if (other == design.services.end()) continue;  // `find_regressions` reports it
+    if (other == design.services.end()) continue;  // `judge_comparison` reports it
     const std::set<std::string> before = request_path_group_names(baseline, service, changes);
     const std::set<std::string> after = request_path_group_names(design, *other, changes);
     if (after.size() >= before.size()) continue;
-    std::vector<std::string> missing;
     for (const std::string& name : before) {
-      if (!after.contains(name)) missing.push_back(markdown_code_span(name));
+      if (after.contains(name)) continue;
+      sentences.push_back(
+          {"dropped:" + name,
+           fmt::format("requests to {} no longer pass through {}", markdown_code_span(service.name),
+                       markdown_code_span(name))});
     }
-    sentences.push_back(fmt::format("requests to {} no longer pass through {}",
-                                    markdown_code_span(service.name),
-                                    join(shortened_list(missing, kMaxChangesOnOneLine), ", ")));
   }
   return sentences;
 }
 
 /// Names the objects that still exist but no longer get requests. Those that are scaled to zero, or
 /// that an idle object relieves as in a blue-green switch, do not count unless a path is shorter.
-std::vector<std::string> describe_unreached_objects(const std::vector<ConfigChange>& changes,
-                                                    bool is_a_path_shorter) {
+std::vector<CheckFinding> describe_unreached_objects(const std::vector<ConfigChange>& changes,
+                                                     bool is_a_path_shorter) {
   using enum ConfigChange::Kind;
   std::set<std::string> scaled_to_zero;
   for (const ConfigChange& change : changes) {
     if (change.after == "0") scaled_to_zero.insert(change.object);
   }
-  std::vector<std::string> sentences;
+  std::vector<CheckFinding> sentences;
   for (const ConfigChange& change : changes) {
     if (change.kind == no_longer_simulated &&
         (is_a_path_shorter || !scaled_to_zero.contains(change.object)))
-      sentences.push_back(change.object + " no longer gets requests");
+      sentences.push_back(
+          {"dropped:" + name_of_object(change.object), change.object + " no longer gets requests"});
   }
   const bool is_switch =
       !is_a_path_shorter &&
       std::ranges::count(changes, newly_simulated, &ConfigChange::kind) >= std::ssize(sentences);
-  return is_switch ? std::vector<std::string>() : sentences;
+  return is_switch ? std::vector<CheckFinding>() : sentences;
 }
 
 std::string same_topology_sentence(const DesignOrigin& baseline, const DesignOrigin& design) {
@@ -194,16 +208,19 @@ ConfigDifference compare_configurations(const ImportResult& baseline,
       difference.new_warnings.push_back(warning.message.english());
   }
   for (const std::string& name : find_services_that_lost_pods(baseline, design)) {
-    difference.dropped.push_back(fmt::format(
-        "Service {} no longer selects any pod, so requests to it fail", markdown_code_span(name)));
+    difference.dropped.push_back(
+        {"outage:" + name,
+         fmt::format("Service {} no longer selects any pod, so requests to it fail",
+                     markdown_code_span(name))});
   }
   if (difference.has_same_topology || !difference.dropped.empty()) return difference;
-  const std::vector<std::string> shortened =
+  const std::vector<CheckFinding> shortened =
       describe_shortened_paths(baseline_topology, design_topology, difference.changes);
   difference.dropped = describe_unreached_objects(difference.changes, !shortened.empty());
   if (difference.dropped.empty()) difference.dropped = shortened;
-  for (std::string& sentence : difference.dropped)
-    sentence += ", which makes the figures look better; if that is intended, add `--without NAME`";
+  for (CheckFinding& finding : difference.dropped)
+    finding.text +=
+        ", which makes the figures look better (`--without NAME` leaves it out of both)";
   return difference;
 }
 
@@ -246,14 +263,18 @@ std::string same_topology_markdown(const DesignOrigins& origins) {
   return out;
 }
 
+std::string with_way_to_accept(const CheckFinding& finding) {
+  return fmt::format("{}; if that is intended, add {}", finding.text,
+                     markdown_command("--accept " + shell_quote(finding.name)));
+}
+
 std::vector<std::string> finding_sentences(const DesignOrigins& origins) {
   std::vector<std::string> sentences;
   for (const DesignOrigin& origin : origins) {
     for (const CheckFinding& finding : origin.findings) {
-      sentences.push_back(fmt::format(
-          "{}{}; if that is intended, add {}",
-          origins.size() > 2 ? fmt::format("in {}, ", markdown_code_span(origin.name)) : "",
-          finding.text, markdown_code_span("--accept " + shell_quote(finding.name))));
+      sentences.push_back(
+          (origins.size() > 2 ? fmt::format("in {}, ", markdown_code_span(origin.name)) : "") +
+          with_way_to_accept(finding));
     }
   }
   return sentences;
@@ -329,7 +350,7 @@ void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
   auto origin = origins.begin();
   for (Json& design : designs.elements()) {
     if (design.contains("problem") || origin == origins.end()) continue;
-    const auto& [name, summary, difference, findings, accepted] = *origin++;
+    const auto& [name, summary, difference, findings, accepted, costs] = *origin++;
     for (const CheckFinding& finding : findings) {
       if (!design.contains("findings")) design["findings"] = Json::array();
       design["findings"].push_back({{"name", finding.name}, {"text", finding.text}});
@@ -340,7 +361,7 @@ void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
     design["changes"] = Json::array();
     for (const ConfigChange& change : difference->changes)
       design["changes"].push_back(config_change_json(change));
-    design["dropped"] = difference->dropped;
+    design["dropped"] = dropped_sentences(*difference);
   }
 }
 

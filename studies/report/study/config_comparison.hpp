@@ -21,9 +21,9 @@ struct ConfigDifference {
   std::vector<ConfigChange> changes = {};
   std::vector<std::string> newly_not_read = {};
   std::vector<std::string> new_warnings = {};
-  /// What has dropped out of the model, as sentences. That improves the figures, whether it was
+  /// What has dropped out of the model. That improves the figures, whether it was
   /// removed on purpose or broken, so it fails `--check`.
-  std::vector<std::string> dropped = {};
+  std::vector<CheckFinding> dropped = {};
   std::string options_text = {};  ///< the `--set` and `--without` that only this design has
 };
 
@@ -38,6 +38,8 @@ struct DesignOrigin {
   std::optional<ConfigDifference> difference = {};  ///< nullopt for the baseline
   std::vector<CheckFinding> findings = {};          ///< without the accepted ones
   std::vector<std::string> accepted_findings = {};
+  /// The names of regressions that vanish if the baseline has the design's new volumes too.
+  std::vector<std::string> costs_of_new_volumes = {};
 };
 /// Parallel to `Comparison::designs`.
 using DesignOrigins = std::vector<DesignOrigin>;
@@ -51,6 +53,7 @@ bool have_same_topology(const DesignOrigins& origins);
 std::string same_topology_text(const DesignOrigins& origins);
 std::string same_topology_markdown(const DesignOrigins& origins);
 
+std::string with_way_to_accept(const CheckFinding& finding);
 /// Returns a sentence for each finding, with the way to accept it.
 std::vector<std::string> finding_sentences(const DesignOrigins& origins);
 

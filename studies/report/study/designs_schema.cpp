@@ -49,7 +49,10 @@ Json search_schema(const Json& design_number) {
             with_description(array_schema_of(texts), "By design: the steps from today's design")},
            {"cheapest_without_spof",
             with_description(design_number,
-                             "The cheapest design without a single point of failure")}}),
+                             "The cheapest design without a single point of failure")}},
+          {{"invalid_designs",
+            with_description(kUnsignedType, "Number of designs that were dropped as invalid")},
+           {"invalid_changes", with_description(texts, "One such change for each reason")}}),
       "The search, if the input is a topology");
 }
 
@@ -172,6 +175,7 @@ std::string plan_output_schema() {
       {"spofs", with_description(array_schema_of(kStringType),
                                  "Single points of failure of the chosen design")},
       {"search", search_schema(chosen)},
+      {"design_file", with_description(kStringType, "The file with the chosen design")},
       {"doubts", with_description(array_schema_of(trial),
                                   "Sensitivity analysis (--sensitivity or --report): the design "
                                   "chosen when one input is changed")}};

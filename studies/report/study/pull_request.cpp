@@ -90,59 +90,88 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
   return out + "\n";
 }
 
-}  // namespace
-
-std::vector<std::string> find_regressions(const Comparison& comparison,
-                                          const std::vector<SkippedInvalidDesign>& skipped,
-                                          const DesignOrigins& origins, double tolerance) {
-  std::vector<std::string> regressions;
-  for (const SkippedInvalidDesign& skipped_design : skipped)
-    regressions.push_back(markdown_code_span(skipped_design.name) + " is invalid");
-  for (const DesignOrigin& origin : origins) {
-    if (!origin.difference) continue;
-    for (const std::string& sentence : origin.difference->dropped)
-      regressions.push_back(fmt::format("in {}, {}", markdown_code_span(origin.name), sentence));
+std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
+                                           const ComparedDesign& design, const DesignOrigin& origin,
+                                           double tolerance) {
+  std::vector<CheckFinding> found;
+  const std::string name = markdown_code_span(design.name);
+  if (origin.difference) found = origin.difference->dropped;
+  for (CheckFinding& dropped : found) dropped.text = fmt::format("in {}, {}", name, dropped.text);
+  for (const ServiceEstimates& s : baseline.estimates.services) {
+    if (s.parent_service_index ||
+        std::ranges::count(design.estimates.services, s.name, &ServiceEstimates::name) > 0)
+      continue;
+    found.push_back({"dropped:" + s.name,
+                     fmt::format("{} has no service {}", name, markdown_code_span(s.name))});
   }
-  for (const ComparedDesign& design : comparison.designs) {
-    for (const ServiceEstimates& s : comparison.designs.front().estimates.services) {
-      if (s.parent_service_index ||
-          std::ranges::count(design.estimates.services, s.name, &ServiceEstimates::name) > 0)
-        continue;
-      regressions.push_back(fmt::format("{} has no service {}", markdown_code_span(design.name),
-                                        markdown_code_span(s.name)));
-    }
-    for (const DesignDifference& d : design.differences) {
-      if (judge_regression(d, tolerance) != RegressionVerdict::worse) continue;
-      regressions.push_back(fmt::format("{} is worse in {}: {}", markdown_code_span(design.name),
-                                        measure_label_markdown(d, design.estimates.rate_basis),
-                                        before_and_after_text(d, design.estimates.rate_basis)));
-    }
+  const RateReportingPeriod& basis = design.estimates.rate_basis;
+  for (const DesignDifference& d : design.differences) {
+    if (judge_regression(d, tolerance) != RegressionVerdict::worse) continue;
+    found.push_back({regression_name(d),
+                     fmt::format("{} is worse in {}: {}", name, measure_label_markdown(d, basis),
+                                 before_and_after_text(d, basis))});
   }
-  return regressions;
+  return found;
 }
 
-std::vector<std::string> find_undecided_regressions(const Comparison& comparison,
-                                                    double tolerance) {
-  std::vector<std::string> sentences;
-  for (const ComparedDesign& design : comparison.designs) {
-    const RateReportingPeriod& basis = design.estimates.rate_basis;
-    for (const DesignDifference& d : design.differences) {
-      if (is_worse_with_typical_values(comparison.designs.front(), design, d, tolerance)) {
-        sentences.push_back(fmt::format(
-            "not shown that {} is no worse in {}: {}", markdown_code_span(design.name),
-            measure_label_markdown(d, basis),
-            escape_markdown(assumed_text(Localiser(Language::english), design.estimates))));
-        continue;
-      }
-      if (judge_regression(d, tolerance) != RegressionVerdict::undecided) continue;
-      sentences.push_back(fmt::format(
-          "{} may be worse in {}: {}; undecided after {}, with a difference of {}",
-          markdown_code_span(design.name), measure_label_markdown(d, basis),
-          before_and_after_text(d, basis), format_count(design.outcome.summary.runs, "run"),
-          DesignDifferenceFormatter(basis).interval_text(d.measure, d.difference)));
+std::vector<CheckFinding> find_undecided_regressions(const ComparedDesign& baseline,
+                                                     const ComparedDesign& design,
+                                                     double tolerance) {
+  std::vector<CheckFinding> found;
+  const RateReportingPeriod& basis = design.estimates.rate_basis;
+  for (const DesignDifference& d : design.differences) {
+    const RegressionVerdict verdict = judge_regression(d, tolerance);
+    if (verdict != RegressionVerdict::worse &&
+        is_worse_with_typical_values(baseline, design, d, tolerance)) {
+      found.push_back(
+          {regression_name(d),
+           fmt::format(
+               "not shown that {} is no worse in {}: {}", markdown_code_span(design.name),
+               measure_label_markdown(d, basis),
+               escape_markdown(assumed_text(Localiser(Language::english), design.estimates)))});
+    } else if (verdict == RegressionVerdict::undecided) {
+      found.push_back(
+          {regression_name(d),
+           fmt::format("{} may be worse in {}: {}; undecided after {}, with a difference of {}",
+                       markdown_code_span(design.name), measure_label_markdown(d, basis),
+                       before_and_after_text(d, basis),
+                       format_count(design.outcome.summary.runs, "run"),
+                       DesignDifferenceFormatter(basis).interval_text(d.measure, d.difference))});
     }
   }
-  return sentences;
+  return found;
+}
+
+}  // namespace
+
+CheckOutcome judge_comparison(const Comparison& comparison,
+                              const std::vector<SkippedInvalidDesign>& skipped,
+                              const DesignOrigins& origins, double tolerance) {
+  CheckOutcome outcome;
+  const auto add = [&](std::vector<CheckFinding> findings, const DesignOrigin& origin,
+                       std::vector<std::string>& sentences) {
+    for (CheckFinding& finding : findings) {
+      if (contains(origin.costs_of_new_volumes, finding.name)) {
+        finding.text += ", but only because it waits for a new volume that keeps its data";
+      } else if (!contains(origin.accepted_findings, finding.name)) {
+        sentences.push_back(with_way_to_accept(finding));
+        continue;
+      }
+      outcome.accepted.push_back(finding);
+    }
+  };
+  for (const SkippedInvalidDesign& design : skipped) {
+    add({{"invalid:" + design.name, markdown_code_span(design.name) + " is invalid"}},
+        origins.back(), outcome.regressions);
+  }
+  const std::vector<ComparedDesign>& designs = comparison.designs;
+  for (std::size_t i = 1; i < designs.size(); ++i)
+    add(find_regressions(designs[0], designs[i], origins[i], tolerance), origins[i],
+        outcome.regressions);
+  for (std::size_t i = 1; i < designs.size() && outcome.regressions.empty() && tolerance < kNever;
+       ++i)
+    add(find_undecided_regressions(designs[0], designs[i], tolerance), origins[i], outcome.doubts);
+  return outcome;
 }
 
 std::string comparison_markdown(const Comparison& comparison,
@@ -164,17 +193,22 @@ std::string comparison_markdown(const Comparison& comparison,
     out += fmt::format("**Assumed** in {}: {}.\n\n", markdown_code_span(design.name),
                        escape_markdown(assumed));
   }
-  const std::vector<std::string> regressions =
-      find_regressions(comparison, skipped, origins, tolerance.value_or(kNever));
-  std::vector<std::string> sentences = regressions.empty() && tolerance
-                                           ? find_undecided_regressions(comparison, *tolerance)
-                                           : regressions;
+  const auto [regressions, doubts, accepted] =
+      judge_comparison(comparison, skipped, origins, tolerance.value_or(kNever));
+  for (const CheckFinding& finding : first_n(accepted, kMaxCommentRows))
+    out += fmt::format("**Accepted**: {}.\n\n", finding.text);
+  std::vector<std::string> sentences = regressions.empty() ? doubts : regressions;
   for (const std::string& finding : finding_sentences(origins))
     sentences.push_back(escape_markdown(finding));
+  const bool has_floor =
+      std::ranges::any_of(comparison.designs.back().differences, [](const auto& d) {
+        return d.measure == ComparedMeasure::unavailability && d.negligible_growth > 0;
+      });
   if (tolerance && sentences.empty()) {
     out += fmt::format(
-        "**Check passed**: no statistically significant regression of more than {:.4g} %.\n\n",
-        100.0 * *tolerance);
+        "**Check passed**: no {}statistically significant regression of more than {:.4g} %{}.\n\n",
+        accepted.empty() ? "" : "other ", 100.0 * *tolerance,
+        has_floor ? " and a minute a year" : "");
   } else if (tolerance) {
     out += fmt::format("**Check {}** (allowed: {:.4g} % worse):\n\n",
                        regressions.empty() ? "needs a decision" : "failed", 100.0 * *tolerance);

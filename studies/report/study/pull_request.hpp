@@ -9,16 +9,19 @@
 
 namespace nines::report {
 
-/// Returns one sentence for each regression: an invalid design, a service of the baseline that
-/// another design lacks, a part that an imported design has dropped, or downtime, failed requests
-/// or lost writes that significantly exceed the baseline's by more than the fraction `tolerance`.
-std::vector<std::string> find_regressions(const Comparison& comparison,
-                                          const std::vector<SkippedInvalidDesign>& skipped,
-                                          const DesignOrigins& origins, double tolerance);
-
-/// Returns a sentence for each measure whose confidence interval includes the margin, or that
-/// exceeds the margin with typical values in place of ideal defaults.
-std::vector<std::string> find_undecided_regressions(const Comparison& comparison, double tolerance);
+/// The result of `--check`, as sentences that name the way to accept each.
+struct CheckOutcome {
+  /// An invalid design, a service of the baseline that another design lacks, a part that an import
+  /// has dropped, or a measure that exceeds the baseline's by more than the tolerance.
+  std::vector<std::string> regressions;
+  /// Only `--strict` rejects these: measures whose interval includes the margin, or that exceed it
+  /// with typical values in place of ideal defaults. Empty if there are regressions.
+  std::vector<std::string> doubts;
+  std::vector<CheckFinding> accepted;
+};
+CheckOutcome judge_comparison(const Comparison& comparison,
+                              const std::vector<SkippedInvalidDesign>& skipped,
+                              const DesignOrigins& origins, double tolerance);
 
 /// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.
 std::string comparison_markdown(const Comparison& comparison,

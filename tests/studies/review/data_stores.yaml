@@ -25,7 +25,7 @@ postgresql:
   members: 2
   pods: "image: bitnami/postgresql:17, env: [{name: POSTGRES_REPLICATION_MODE, value: master}]"
   group: "policy: primary_replica, replication: {lag: 300ms, data: 100GB, resync: 80MB/s},
-    detection: {delay: {down: 60s}}, automatic: 0 %, manual_failover: lognormal(median=20min p95=1h)"
+    detection: {delay: {down: 60s}}, failover_to: {never: db-1}"
 galera:
   members: 3
   pods: "image: bitnami/mariadb-galera:11.4"
@@ -34,7 +34,7 @@ mysql:
   members: 3
   pods: "image: mysql:8.4, args: [--log-bin]"
   group: "policy: primary_replica, replication: {lag: 500ms}, detection: {delay: {down: 60s}},
-    automatic: 0 %, manual_failover: lognormal(median=20min p95=1h)"
+    failover_to: {never: [db-1, db-2]}"
 mongodb:
   members: 3
   pods: "image: mongo:8.0, command: [mongod, --replSet, rs0]"
@@ -50,18 +50,18 @@ redis-cluster:
   members: 6
   pods: "image: bitnami/redis-cluster:7.4"
   group: "policy: primary_replica, shards: 3, replicas: 2, voters: primaries, failover: 750ms,
-    replication: {lag: 10ms, data: 4GB, resync: 100MB/s, disk_lag: 30s},
+    replication: {lag: 10ms, data: 4GB, resync: 100MB/s, disk_lag: 150s},
     detection: {heartbeat: {interval: 7.5s, misses: 3, process_ends: 19s}},
     stale_promotion: {within: 160s}"
 redis:
   members: 2
   pods: "image: bitnami/redis:7.4, env: [{name: REDIS_REPLICATION_MODE, value: master}]"
-  group: "policy: primary_replica, replication: {lag: 10ms, disk_lag: 30s}, stale_promotion: at_once,
-    detection: {delay: {down: 60s}}, automatic: 0 %, manual_failover: lognormal(median=20min p95=1h)"
+  group: "policy: primary_replica, replication: {lag: 10ms, disk_lag: 150s}, stale_promotion: at_once,
+    detection: {delay: {down: 60s}}, failover_to: {never: db-1}"
 kafka-controller:
   members: 3
   pods: "image: apache/kafka:4.0.0, env: [{name: KAFKA_PROCESS_ROLES, value: controller}]"
-  group: "policy: quorum, election: {raft: {timeout: 1s}}"
+  group: "policy: quorum, election: {raft: {timeout: 2s}}"
 kafka:
   members: 3
   resource: "{apiVersion: kafka.strimzi.io/v1beta2, kind: Kafka, metadata: {name: db}, spec: {kafka:
@@ -92,7 +92,7 @@ etcd:
 zookeeper:
   members: 3
   pods: "image: zookeeper:3.9"
-  group: "policy: quorum"
+  group: "policy: quorum, election: {delay: {takes: 10s, handover: 1s}}"
 elasticache:
   members: 2
   terraform: [aws_elasticache_replication_group.db,

@@ -50,9 +50,9 @@ GroupSettings patroni(const StoreInstallation& store) {
     group.set("detection.heartbeat.interval", fmt::format("{}s", loop_s))
         .set("detection.heartbeat.misses", fmt::format("{:g}", misses));
   }
-  const std::string standbys = replicas_to_wait_for(store, "synchronous_node_count");
-  group.set("replication.acknowledged_by", standbys);
-  if (settings.is_on("synchronous_mode_strict")) group.set("replication.min_replicas", standbys);
+  group.set("replication.acknowledged_by", replicas_to_wait_for(store, "synchronous_node_count"));
+  // Patroni 3.0, config.py, `min_synchronous_nodes`: strict mode needs one standby.
+  if (settings.is_on("synchronous_mode_strict")) group.set("replication.min_replicas", "1");
   return with_commit_mode(std::move(group), store, settings.is_on("synchronous_mode"));
 }
 
@@ -100,19 +100,24 @@ GroupSettings repmgr(const StoreInstallation& store) {
 
 // ---- MySQL and MongoDB ----
 
-GroupSettings mysql(const StoreInstallation& store) {
-  const StoreSettings& settings = store.settings;
-  GroupSettings group =
-      settings.is_on("semi_sync_source_enabled") || settings.is_on("semi_sync_master_enabled")
-          ? example("mysql-semi-synchronous")
-          : example("mysql-asynchronous");
-  const int flush = settings.number("flush_log_at_trx_commit", 1);
+GroupSettings with_innodb_flush(GroupSettings group, const StoreInstallation& store) {
+  const int flush = store.settings.number("flush_log_at_trx_commit", 1);
   if (flush != 1) group.set("replication.disk_lag", "uniform(0s 1s)");
   if (flush == 2) group.set("replication.buffered_in", "page_cache");
   return group;
 }
 
-GroupSettings galera(const StoreInstallation&) { return example("galera-cluster"); }
+GroupSettings mysql(const StoreInstallation& store) {
+  const bool is_semi_synchronous = store.settings.is_on("semi_sync_source_enabled") ||
+                                   store.settings.is_on("semi_sync_master_enabled");
+  return with_innodb_flush(
+      is_semi_synchronous ? example("mysql-semi-synchronous") : example("mysql-asynchronous"),
+      store);
+}
+
+GroupSettings galera(const StoreInstallation& store) {
+  return with_innodb_flush(example("galera-cluster"), store);
+}
 
 /// The default write concern is 1 if the data members alone are no more than a majority.
 GroupSettings mongodb(const StoreInstallation& store) {
@@ -125,7 +130,10 @@ GroupSettings mongodb(const StoreInstallation& store) {
 // ---- Redis ----
 
 GroupSettings with_persistence(GroupSettings group, const StoreInstallation& store) {
-  if (!store.settings.is_on("appendonly")) return group;
+  // Redis 7, redis.conf: "save 3600 1 300 100 60 10000".
+  const int snapshot_s = store.settings.number("save", redis_snapshot_interval_s(300, 100));
+  if (!store.settings.is_on("appendonly") || store.settings.value("appendonly") == "set")
+    return group.set("replication.disk_lag", fmt::format("uniform(0s {}s)", snapshot_s));
   if (store.settings.value("appendfsync") == "always") return group.erase("replication.disk_lag");
   const char* const lag =
       store.settings.is_off("appendfsync") ? "uniform(0s 30s)" : "uniform(0s 1s)";
@@ -148,6 +156,13 @@ GroupSettings redis_sentinel(const StoreInstallation& store) {
 
 GroupSettings redis_cluster(const StoreInstallation& store) {
   GroupSettings group = with_persistence(example("redis-cluster"), store);
+  if (store.settings.is_on("cluster_node_timeout")) {
+    const double timeout_s = count_of(store, "cluster_node_timeout", 15'000, 999'000) / 1e3;
+    group.set("detection.heartbeat.interval", fmt::format("{:g}s", timeout_s / 2))
+        .set("detection.heartbeat.process_ends",
+             fmt::format("uniform({:g}s {:g}s)", timeout_s, 1.5 * timeout_s))
+        .set("stale_promotion.within", fmt::format("{:g}s", 10 * timeout_s + 10));
+  }
   const int replicas = store.settings.number("cluster_replicas", store.members < 6 ? 0 : 1);
   const int copies = std::min(replicas + 1, store.members);
   const int shards = (store.members + copies - 1) / copies;
@@ -186,6 +201,11 @@ GroupSettings kafka(const StoreInstallation& store) {
   const int in_sync = count_of(store, "min_insync_replicas", 1, copies);
   group.erase("replication.min_replicas");
   if (in_sync > 1) group.set("replication.min_replicas", std::to_string(in_sync - 1));
+  if (store.settings.is_on("broker_session_timeout_ms")) {
+    const double session_s = count_of(store, "broker_session_timeout_ms", 9'000, 999'000) / 1e3;
+    group.set("detection.delay.down",
+              fmt::format("uniform({:g}s {:g}s)", std::max(0.0, session_s - 2), session_s));
+  }
   if (store.settings.is_on("unclean_leader_election_enable"))
     group.set("stale_promotion", "at_once");
   if (copies == 1) {
@@ -200,12 +220,33 @@ GroupSettings rabbitmq(const StoreInstallation&) {
   return example("rabbitmq-quorum-queue").erase("replication").erase("recovery");
 }
 
-GroupSettings raft(const StoreInstallation&) { return example("etcd-three"); }
+/// The example's heartbeat is 100 ms, and the timeout must be longer.
+GroupSettings raft(int timeout_ms) {
+  return example("etcd-three")
+      .set("election.raft.timeout", fmt::format("{:g}s", std::max(200, timeout_ms) / 1e3));
+}
+
+GroupSettings etcd(const StoreInstallation& store) {
+  return raft(count_of(store, "election_timeout", 1'000, 50'000));
+}
+
+GroupSettings kafka_controller(const StoreInstallation& store) {
+  return raft(count_of(store, "quorum_fetch_timeout_ms", 2'000, 999'000));
+}
 
 /// The default `performance_multiplier` of 5 stretches Raft's timeout of 1 s.
 GroupSettings vault(const StoreInstallation& store) {
-  const int multiplier = count_of(store, "performance_multiplier", 5, 10);
-  return raft(store).set("election.raft.timeout", fmt::format("{}s", multiplier));
+  return raft(1'000 * count_of(store, "performance_multiplier", 5, 10));
+}
+
+/// Followers wait `syncLimit` ticks for a silent leader. One that stops closes its connections.
+GroupSettings zookeeper(const StoreInstallation& store) {
+  const int tick_ms =
+      count_of(store, "ticktime", store.settings.number("tick_time", 2'000), 99'000);
+  const int ticks = count_of(store, "synclimit", store.settings.number("sync_limit", 5));
+  return example("etcd-three")
+      .set("election",
+           fmt::format("{{delay: {{takes: {:g}s, handover: 1s}}}}", tick_ms * ticks / 1e3));
 }
 
 // ---- Amazon RDS ----
@@ -226,6 +267,7 @@ GroupSettings aurora(const StoreInstallation&) {
 }
 
 constexpr const char* kManualPromotion = "an operator promotes a replica";
+constexpr const char* kNoPromotion = "nothing promotes a replica, so writes wait for the primary";
 constexpr const char* kPostgresImages = "postgres postgresql postgis pgvector timescaledb";
 
 constexpr auto kDataStores = std::to_array<DataStore>({
@@ -266,12 +308,13 @@ constexpr auto kDataStores = std::to_array<DataStore>({
      .group = postgresql,
      .source = "example `postgresql-hot-standby`",
      .synchronous = "POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=1",
-     .caveat = kManualPromotion},
+     .caveat = kNoPromotion,
+     .has_fixed_primary = true},
     {.key = "galera",
      .name = "Galera",
      .images = "mariadb mysql percona xtradb",
      .markers = "galera xtradb wsrep_on wsrep_cluster_address",
-     .settings = "wsrep_on wsrep_cluster_address",
+     .settings = "wsrep_on wsrep_cluster_address flush_log_at_trx_commit",
      .group = galera,
      .source = "example `galera-cluster`"},
     {.key = "mysql",
@@ -283,7 +326,10 @@ constexpr auto kDataStores = std::to_array<DataStore>({
      .group = mysql,
      .source = "examples `mysql-asynchronous` and `mysql-semi-synchronous`",
      .synchronous = "rpl_semi_sync_source_enabled=1",
-     .caveat = kManualPromotion},
+     .caveat = kNoPromotion,
+     .has_fixed_primary = true,
+     .synchronous_feature = "semi-synchronous replication on the primary and its replicas; MySQL "
+                            "needs a plugin on each"},
     {.key = "mongodb",
      .name = "MongoDB replica set",
      .images = "mongo mongodb",
@@ -296,36 +342,39 @@ constexpr auto kDataStores = std::to_array<DataStore>({
      .name = "Redis Sentinel",
      .images = "redis valkey",
      .markers = "sentinel",
-     .settings = "down_after_milliseconds appendonly appendfsync",
+     .settings = "down_after_milliseconds appendonly appendfsync save",
      .group = redis_sentinel,
      .source = "example `redis-sentinel`"},
     {.key = "redis-cluster",
      .name = "Redis Cluster",
      .images = "redis valkey",
      .markers = "cluster cluster_enabled",
-     .settings = "cluster_enabled cluster_replicas appendonly appendfsync",
+     .settings =
+         "cluster_enabled cluster_replicas cluster_node_timeout appendonly appendfsync save",
      .group = redis_cluster,
      .source = "example `redis-cluster`"},
     {.key = "redis",
      .name = "Redis with replicas",
      .images = "redis valkey",
      .markers = "replication_mode replicaof slaveof",
-     .settings = "replication_mode replicaof slaveof appendonly appendfsync",
+     .settings = "replication_mode replicaof slaveof appendonly appendfsync save",
      .group = redis,
-     .source = "example `redis-sentinel`, with the manual failover of `mysql-asynchronous`",
-     .caveat = kManualPromotion},
+     .source = "example `redis-sentinel`; Bitnami's chart: replicas wait for the master to restart",
+     .caveat = kNoPromotion,
+     .has_fixed_primary = true},
     {.key = "kafka-controller",
      .name = "Kafka controllers",
      .images = "kafka",
      .markers = "process_roles=controller",
-     .settings = "process_roles",
-     .group = raft,
-     .source = "example `etcd-three`"},
+     .settings = "process_roles quorum_fetch_timeout_ms",
+     .group = kafka_controller,
+     .source = "example `etcd-three`; timeout from Kafka 4.0, Broker Configs"},
     {.key = "kafka",
      .name = "Kafka",
      .images = "kafka",
      .resource = "Kafka.kafka.strimzi.io",
-     .settings = "default_replication_factor min_insync_replicas unclean_leader_election_enable",
+     .settings = "default_replication_factor min_insync_replicas unclean_leader_election_enable "
+                 "broker_session_timeout_ms",
      .group = kafka,
      .source = "example `kafka-min-insync`; both settings default to 1 (Kafka 4.0, Broker Configs)",
      .synchronous = "default.replication.factor=3, min.insync.replicas=2",
@@ -348,13 +397,16 @@ constexpr auto kDataStores = std::to_array<DataStore>({
     {.key = "etcd",
      .name = "etcd",
      .images = "etcd",
-     .group = raft,
+     .settings = "election_timeout",
+     .group = etcd,
      .source = "example `etcd-three`"},
     {.key = "zookeeper",
      .name = "ZooKeeper",
      .images = "zookeeper k8szk",
-     .group = raft,
-     .source = "example `etcd-three`"},
+     .settings = "ticktime tick_time synclimit sync_limit",
+     .group = zookeeper,
+     .source = "ZooKeeper 3.9, zoo_sample.cfg: tickTime 2000, syncLimit 5",
+     .caveat = "a leader that crashes takes as long to replace as a silent one"},
     {.key = "elasticache",
      .name = "ElastiCache",
      .resource = "aws_elasticache_replication_group",
@@ -422,6 +474,12 @@ std::vector<std::string> store_setting_names(std::string_view product) {
   return names;
 }
 
+bool has_row_for(std::string_view product) {
+  return std::ranges::any_of(kDataStores, [&](const DataStore& store) {
+    return contains(split_list(store.images), product);
+  });
+}
+
 const DataStore* recognise_data_store(std::string_view product,
                                       const std::vector<std::string>& words,
                                       const StoreSettings& settings) {
@@ -435,6 +493,7 @@ const DataStore* recognise_data_store(std::string_view product,
 GroupSettings group_of_store(const DataStore* store, const StoreInstallation& installation) {
   if (installation.members == 1) return without_replicas(GroupSettings());
   GroupSettings group = store->group(installation);
+  if (store->has_fixed_primary) group.erase("automatic").erase("manual_failover");
   if (group.value("replicas") == "1") {
     if (installation.can_lose_data || !group.value("replication.disk_lag").empty())
       return without_replicas(group);

@@ -35,7 +35,9 @@ struct DataStore {
   const char* source = "";
   /// The settings that make it lose no write in a failover, as a user writes them; may be empty.
   const char* synchronous = "";
-  const char* caveat = "";  ///< what nines assumes, although the files do not say it
+  const char* caveat = "";               ///< what nines assumes, although the files do not say it
+  bool has_fixed_primary = false;        ///< the first pod; the manifests send all writes there
+  const char* synchronous_feature = "";  ///< what to advise if `synchronous` alone would not work
 };
 
 std::span<const DataStore> all_data_stores();
@@ -44,6 +46,7 @@ const DataStore* find_data_store(std::string_view key);
 
 /// Returns the names of the settings of all stores that an image of `product` may be.
 std::vector<std::string> store_setting_names(std::string_view product);
+bool has_row_for(std::string_view product);
 /// Returns the first store that fits, or null. `words` are those of the image and its sidecars.
 const DataStore* recognise_data_store(std::string_view product,
                                       const std::vector<std::string>& words,

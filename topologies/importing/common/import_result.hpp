@@ -36,6 +36,9 @@ struct ImportOptions {
   PlanSide plan_side = PlanSide::after;
   /// From an earlier version of the files. They still hold if the variable is now in a Secret.
   std::vector<AddressVariable> earlier_addresses = {};
+  /// From `workloads_with_volumes` of a later version. Stores and single pods among these get a
+  /// volume, and that kind.
+  std::map<std::string, std::string> new_volumes = {};
 };
 
 struct ImportDiagnostic : Diagnostic {
@@ -72,6 +75,10 @@ struct CandidateChange {
   bool protects_data = false;                 ///< it belongs in `ImportResult::data_changes`
   Message price = {};                         ///< empty for a configuration, which has no prices
   std::optional<double> price_per_year = {};  ///< nullopt if it is not fully known
+  /// Equal for changes that do the same to different parts of a topology; empty: it has no likes.
+  std::string likeness = {};
+  std::string subject = {};  ///< with `likeness`: the part that it changes
+  Message effect = {};  ///< of a change that follows a scenario, whose figures are only guesses
 };
 
 /// A setting that affects availability. `nines compare` names the settings that differ.
@@ -82,7 +89,7 @@ struct ConfigSetting {
   bool is_simulated = true;  ///< false if the object is left out of the topology
 };
 
-/// A reason for `compare --check --strict` to fail, until the user accepts it by name.
+/// A reason for `compare --check` to fail, until the user accepts it by name.
 struct CheckFinding {
   std::string name;  ///< "backups:db"
   std::string text;
@@ -117,6 +124,7 @@ struct ImportResult {
   std::vector<CheckFinding> hazards = {};     ///< not simulated; a finding if the baseline lacks it
   std::vector<std::string> accepted_findings = {};
   std::vector<AddressVariable> address_variables = {};
+  std::map<std::string, std::string> workloads_with_volumes = {};  ///< the kind, by namespace/name
 
   std::vector<CandidateChange> candidate_changes = {};
   /// Changes that reduce lost writes. One may follow the id of a scenario, such as a deletion.
@@ -124,6 +132,8 @@ struct ImportResult {
   /// Returns the topology that the files would give after the changes with these ids. Components
   /// and services keep their names, so that both topologies get the same random failures.
   std::function<std::string(const std::vector<std::string>& ids)> topology_yaml_with = {};
+  /// Describes the changes with these ids as one. Needed only if they have a `likeness`.
+  std::function<CandidateChange(const std::vector<std::string>& ids)> combine_changes = {};
   /// Weak points for which there is no simple edit, such as a database of one pod.
   std::vector<Message> remaining_risks = {};
 

@@ -65,9 +65,24 @@ void StoreSettings::read(std::string_view text, const std::vector<std::string>& 
                (word.size() == it.size() || word[word.size() - it.size() - 1] == '_');
       });
       if (name == names.end() || word.starts_with('$')) continue;
+      if (*name == "save") {
+        read_save_rules(std::span(words).subspan(i + 1));
+        continue;
+      }
       std::string found = setting_value(words[i + 1], i + 2 < words.size() ? words[i + 2] : "");
+      if (found.empty() && *name == "appendonly") found = "set";  // a variable, which may be yes
       if (!found.empty()) values_[*name] = std::move(found);
     }
+  }
+}
+
+/// Rules add up, and an empty one removes the earlier ones (Redis 7, redis.conf).
+void StoreSettings::read_save_rules(std::span<const std::string> words) {
+  if (words.front() == "false") values_["save"] = "false";
+  for (; words.size() > 1 && is_small_number(words[0]) && is_small_number(words[1]);
+       words = words.subspan(2)) {
+    const int interval_s = redis_snapshot_interval_s(std::stoi(words[0]), std::stoi(words[1]));
+    values_["save"] = std::to_string(std::min(interval_s, number("save", interval_s)));
   }
 }
 

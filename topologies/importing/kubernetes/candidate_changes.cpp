@@ -232,7 +232,8 @@ class ClusterEditFinder {
   }
 
   static bool can_scale(const Workload& workload) {
-    return workload.kind != "DaemonSet" && workload.kind != "Pod" && !holds_data(workload);
+    return workload.kind != "DaemonSet" && workload.kind != "Pod" && !holds_data(workload) &&
+           !workload.may_run_once;
   }
 
   /// Returns "`replicas: 2`", or the autoscaler's field for the workloads that have one.
@@ -367,8 +368,9 @@ class ClusterEditFinder {
   }
 
   void find_missing_volumes() {
-    const WorkloadSet workloads =
-        select([&](std::size_t w, const Workload&) { return model_.data_losses.contains(w); });
+    const WorkloadSet workloads = select([&](std::size_t w, const Workload& workload) {
+      return model_.data_losses.contains(w) && !workload.has_persistent_volume;
+    });
     add(workloads, add_volume,
         {.id = "persistent-volume",
          .title = Message("a persistent volume"),
@@ -396,7 +398,8 @@ class ClusterEditFinder {
            .title = Message("synchronous replication"),
            .finding =
                finding(main, Message("writes that are acknowledged before a replica has them")),
-           .edit = Message("`{}`", store->synchronous),
+           .edit = *store->synchronous_feature != '\0' ? Message(store->synchronous_feature)
+                                                       : Message("`{}`", store->synchronous),
            .rests_on = guess_about_crashes(),
            .not_counted = Message("the time that each write waits for a replica"),
            .protects_data = true});
@@ -404,10 +407,10 @@ class ClusterEditFinder {
   }
 
   void find_missing_backups() {
-    const WorkloadSet workloads = select([&](std::size_t w, const Workload& workload) {
-      return (alone_.contains(w) || clustered_.contains(w)) && runs_data_store(workload) &&
-             workload.has_persistent_volume && !workload.has_backups && !is_cache(workload) &&
-             !runs_queue(workload);
+    const WorkloadSet workloads = select([&](std::size_t, const Workload& workload) {
+      return (workload.has_persistent_volume || !workload.volumes.empty()) &&
+             !workload.has_backups && !is_cache(workload) && !runs_queue(workload) &&
+             !workload.only_routes && workload.store_role != StoreRole::arbiter;
     });
     add(workloads, risk_deletion, {.id = kDeletionScenario});
     add(workloads, add_backups,
@@ -417,7 +420,8 @@ class ClusterEditFinder {
          .edit = Message("a daily backup to storage outside the cluster"),
          .rests_on = guess_about_deletions(),
          .follows = kDeletionScenario,
-         .protects_data = true});
+         .protects_data = true,
+         .effect = Message("a deletion loses a day of writes, not all of them")});
   }
 
   const SystemModel& model_;

@@ -135,6 +135,8 @@ class ConfigSettingLister {
     add("cluster", workload.store == nullptr ? "none" : workload.store->name);
     for (const auto& [name, value] : workload.store_settings.all())
       settings_.push_back({object, name, value, model_.simulates_setting(w, name)});
+    for (const auto& [name, value] : workload.release_settings)
+      settings_.push_back({object, name, value, false});
     if (workload.has_backups) settings_.push_back({object, "backups", "yes", false});
     const std::vector<std::size_t> nodes = eligible_nodes(model_.pool, workload, ignored_);
     add("allowed nodes", nodes.size() == model_.pool.nodes.size() ? "all" : list_nodes(nodes));

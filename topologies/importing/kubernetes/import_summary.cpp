@@ -59,17 +59,24 @@ void add_data_assumptions(const SystemModel& model, const std::vector<std::strin
     assumed.push_back(Message("A volume binds its pod to one zone: {}", list_names(zonal)));
   }
   std::map<const DataStore*, Names> stores;
-  Names ephemeral;
+  Names ephemeral, in_memory;
   for (const PodGroup& group : model.paths.groups) {
     for (const std::size_t w : group.workloads) {
       if (const DataStore* const store = model.store_of(group)) stores[store].insert(names[w]);
-      if (model.data_losses.contains(w)) ephemeral.insert(names[w]);
+      if (model.data_losses.contains(w))
+        (never_writes_its_volume(model.workload(w)) ? in_memory : ephemeral).insert(names[w]);
     }
   }
   for (const auto& [store, members] : stores) {
     const Message line = Message("{}: {}", list_names(members), Message(store->name));
     assumed.push_back(*store->caveat == '\0' ? line
                                              : Message("{}; {}", line, Message(store->caveat)));
+  }
+  if (!in_memory.empty()) {
+    assumed.push_back(
+        Message("Without `save` or `appendonly`, a pod that restarts loses its data "
+                "({}): `nines/store: cache` if that is harmless",
+                list_names(in_memory)));
   }
   if (ephemeral.empty()) return;
   assumed.push_back(
@@ -146,12 +153,17 @@ void warn_about_unknown_clusters(const SystemModel& model, Messages& messages) {
     for (const std::size_t w : group.workloads) {
       const Workload& workload = model.workload(w);
       if (workload.kind != "StatefulSet" && !runs_data_store(workload)) continue;
-      messages.warn(workload.origin,
-                    "any one pod of {} is assumed to serve every request; with a primary, a quorum "
-                    "or shards, the result is too good",
-                    workload.name,
-                    "name its product with the annotation `nines/store`, or edit the output of "
-                    "`nines import`");
+      const std::string product = product_of(workload);
+      messages.warn(
+          workload.origin,
+          "any one pod of {} is assumed to serve every request; with a primary, a quorum "
+          "or shards, the result is too good",
+          workload.name,
+          names_a_data_store(product) && !has_row_for(product)
+              ? Message("nines does not know how this product replicates; edit the output of "
+                        "`nines import`")
+              : Message("name its product with the annotation `nines/store`, or edit the output of "
+                        "`nines import`"));
     }
   }
 }
@@ -162,7 +174,8 @@ std::vector<Message> find_remaining_risks(const SystemModel& model) {
   Names others;
   for (const PodGroup& group : model.paths.groups) {
     const Workload& workload = model.workload(group.workloads.front());
-    if (model.pod_count(group.workloads) > 1 || !holds_data(workload)) continue;
+    if (model.pod_count(group.workloads) > 1 || !(holds_data(workload) || workload.may_run_once))
+      continue;
     const bool has_data = runs_data_store(workload) || workload.is_called_as_store ||
                           workload.has_persistent_volume || workload.has_host_data;
     (has_data ? stores : others).insert(names[group.workloads.front()]);

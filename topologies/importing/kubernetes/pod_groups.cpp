@@ -106,6 +106,11 @@ class PodGroupWriter {
       settings.set("witness", names_.pods(members.back()).front());
       members.pop_back();
     }
+    if (std::vector<std::string> pods = names_.pods(members);
+        pods.size() > 1 && group.store->has_fixed_primary) {
+      pods.erase(pods.begin());
+      settings.set("failover_to.never", names_.format_components(pods));
+    }
     if (installation.can_lose_data && model_.workload(members.front()).has_backups)
       settings.set("backup", "{every: 1d, restore: 1h}");
     DraftEntry entry{names_.group(group.workloads),

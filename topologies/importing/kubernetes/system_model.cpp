@@ -16,8 +16,9 @@ PodDataLoss data_loss_of(const SystemModel& model, const PodGroup& group, std::s
   for (std::size_t pod = 0; pod < model.pod_count({w}); ++pod)
     all_move = all_move && model.nodes_of_pod(w, pod).size() > 1;
   const bool is_ephemeral = has_ephemeral_data(workload);
-  return {.on_move = is_ephemeral && all_move,
-          .on_restart = is_ephemeral && pods == 1 && !workload.has_empty_dir,
+  const bool is_in_memory = never_writes_its_volume(workload);
+  return {.on_move = (is_ephemeral || is_in_memory) && all_move,
+          .on_restart = is_in_memory || (is_ephemeral && pods == 1 && !workload.has_empty_dir),
           .by_deletion = workload.risks_deletion};
 }
 

@@ -16,7 +16,7 @@ namespace nines::kubernetes {
 /// What erases the data of a pod.
 struct PodDataLoss {
   bool on_move = false;
-  bool on_restart = false;  ///< the data is in the container's own file system
+  bool on_restart = false;  ///< the data is in memory, or in the container's own file system
   bool by_deletion = false;
   bool is_possible() const { return on_move || on_restart || by_deletion; }
 };

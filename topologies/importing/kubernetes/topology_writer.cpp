@@ -114,7 +114,9 @@ void add_entry_services(const SystemModel& model, const TopologyNames& names,
       }
     }
     draft.add_service(path.name, format_entry_steps(model, names, path),
-                      has_cluster ? "{reads: 90/s, writes: 10/s}" : "{reads: 100/s}");
+                      has_cluster
+                          ? fmt::format("{{reads: 90/s, writes: {}/s}}", kImportedWritesPerS)
+                          : "{reads: 100/s}");
   }
 }
 

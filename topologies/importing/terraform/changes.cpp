@@ -141,7 +141,8 @@ std::vector<Proposal> backup_proposals(const Infrastructure& in) {
                     .edit = Message("`backup_retention_period = 7`"),
                     .rests_on = guess_about_deletions(),
                     .follows = kDeletionScenario,
-                    .protects_data = true}};
+                    .protects_data = true,
+                    .effect = Message("a deletion loses 5 min of writes, not all of them")}};
   for (std::size_t index = 0; index < in.databases.size(); ++index) {
     const Database& it = in.databases[index];
     if (!it.is_simulated || it.has_backups || it.kind != DatabaseKind::rds_instance) continue;

@@ -14,6 +14,10 @@
 namespace nines::kubernetes::manifests {
 namespace {
 
+// A ConfigMap that exceeds both is a directory of the system: not every user calls every address.
+constexpr int kMaxUsersOfEvidence = 10;
+constexpr int kMaxAddressesOfEvidence = 4;
+
 bool may_hold_address(const std::string& variable) {
   const KeyMeaning meaning = meaning_of_key(variable);
   return meaning == KeyMeaning::address || meaning == KeyMeaning::maybe_address ||
@@ -25,6 +29,7 @@ struct Place {
   Sign sign = Sign::address;
   std::string evidence = {};
   Origin origin = {};
+  std::string directory = {};  ///< the ConfigMap, if it is one
 };
 
 class CallFinder {
@@ -143,10 +148,17 @@ class CallFinder {
       if (source["secretRef"]) found_.has_secret_addresses = true;
       add_call_by_secret(source["secretRef"]["name"], false);
       const Field reference = source["configMapRef"];
-      const bool is_shared = importer_counts_[{namespace_, reference["name"].name()}] > 1;
-      for (const auto& [key, value] : config_data(reference, true)) {
+      const int users = importer_counts_[{namespace_, reference["name"].name()}];
+      const ConfigData& data = config_data(reference, true);
+      const bool is_directory =
+          users > kMaxUsersOfEvidence && std::ranges::count_if(data, [](const auto& it) {
+                                           return may_hold_address(it.first);
+                                         }) > kMaxAddressesOfEvidence;
+      for (const auto& [key, value] : data) {
         define(source["prefix"].text() + key, value.text(),
-               is_shared ? Sign::shared_config_map : Sign::address, value.origin());
+               users > 1 ? Sign::shared_config_map : Sign::address, value.origin());
+        if (is_directory)
+          places[source["prefix"].text() + key].directory = reference["name"].name();
       }
     }
     for (const Field& variable : container["env"].items()) {
@@ -190,6 +202,11 @@ class CallFinder {
       const bool has_its_port = address.port && contains(service.ports, *address.port);
       const bool is_dns_name = has_text(address.host, ".") && !target->is_namespace_guessed;
       if (!has_its_port && !is_dns_name && !address.is_evident()) return;
+    }
+    const auto is_store = [&](std::size_t w) { return runs_data_store(network_.workload(w)); };
+    if (!place.directory.empty() && std::ranges::none_of(service.service.workloads, is_store)) {
+      found_.directories.insert(place.directory);
+      return;
     }
     found_.calls.push_back(
         {target->service,

@@ -41,6 +41,7 @@ struct Calls {
   Names unknown_hosts = {};      ///< addresses of no Service in the files
   Names unreadable_places = {};  ///< variables with an address that is unknown or must not be shown
   Names missing_config_maps = {};
+  Names directories = {};             ///< ConfigMaps that give the same addresses to many workloads
   bool has_secret_addresses = false;  ///< it takes from a Secret what may be an address
   Names login_services = {};          ///< see `add_network_policy_calls`
 };

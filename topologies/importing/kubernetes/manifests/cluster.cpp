@@ -169,7 +169,15 @@ std::optional<Cluster> read_objects(const ImportOptions& options, ImportResult& 
 
   Cluster cluster;
   for (const Controller& controller : network.controllers()) {
-    cluster.workloads.push_back(controller.workload);
+    Workload& workload = cluster.workloads.emplace_back(controller.workload);
+    const std::string id = workload.namespace_name + "/" + workload.name;
+    if (const auto later = options.new_volumes.find(id);
+        later != options.new_volumes.end() &&
+        (runs_data_store(workload) || workload.replicas == 1)) {
+      workload.has_persistent_volume = true;
+      workload.kind = later->second;
+    }
+    if (workload.has_persistent_volume) result.workloads_with_volumes[id] = workload.kind;
     append(result.accepted_findings, controller.workload.corrections.accepted_findings);
   }
   link_store_members(cluster.workloads);

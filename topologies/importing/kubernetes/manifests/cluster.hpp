@@ -114,6 +114,9 @@ struct Workload {
   StoreRole store_role = StoreRole::member;
   std::optional<std::size_t> follows = {};  ///< of a replica or arbiter: the store's main workload
   bool has_backups = false;
+  bool only_routes = false;      ///< a pod of a store that keeps none of its data, such as mongos
+  bool may_run_once = false;     ///< its only pod may be all that the program allows
+  Labels release_settings = {};  ///< how its pods stop and are replaced, which is not simulated
   bool is_called_as_store = false;               ///< through a variable such as DB_HOST
   bool risks_deletion = false;                   ///< only in the scenario of a review
   std::vector<std::string> pod_node_names = {};  ///< sorted `spec.nodeName` of its listed Pods

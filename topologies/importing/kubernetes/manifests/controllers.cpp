@@ -36,6 +36,42 @@ std::optional<ControllerId> owner_of(const Object& object) {
   return ControllerId{object.namespace_name, owner["name"].name(), owner["kind"].name()};
 }
 
+/// An operator may lack leader election, `Recreate` keeps two pods from running together, and
+/// Grafana needs a shared database first ("Set up Grafana for high availability").
+bool may_run_once(const Controller& controller) {
+  const Workload& workload = controller.workload;
+  return workload.replicas == 1 &&
+         (controller.spec["strategy"]["type"].text() == "Recreate" ||
+          has_any_text(workload.name + ":", {"operator:", "controller-manager:"}) ||
+          runs_image(workload,
+                     {"operator:", "/grafana:", "/grafana-oss:", "/grafana-enterprise:"}));
+}
+
+/// Of a hook, keeps only how long it sleeps, because a command may hold a password.
+Labels read_release_settings(const Field& spec) {
+  Labels settings;
+  if (!spec) return settings;
+  bool follows_sleep = false;
+  for_each_scalar(spec.value(), {}, [&](const std::string& path, const std::string& text) {
+    const std::string key = path.substr(path.rfind('.') + 1);
+    if (has_text(path, ".preStop.")) {
+      std::string& hook = settings.try_emplace("preStop", "set").first->second;
+      std::vector<std::string> words = split_list(text);
+      if (key == "seconds" || std::exchange(follows_sleep, text.ends_with("sleep")))
+        words.insert(words.begin(), "sleep");
+      for (std::size_t i = 1; i < words.size(); ++i) {
+        const std::string seconds = words[i].substr(0, words[i].find_first_not_of("0123456789"));
+        if (words[i - 1].ends_with("sleep") && !seconds.empty()) hook = seconds + " s";
+      }
+    } else if (is_one_of(key, {"terminationGracePeriodSeconds", "minReadySeconds", "maxSurge",
+                               "maxUnavailable"}) &&
+               text.find_first_not_of("0123456789%") == std::string::npos) {
+      settings[key] = text;
+    }
+  });
+  return settings;
+}
+
 class ControllerReader {
  public:
   ControllerReader(const Objects& objects, Messages& messages)
@@ -52,6 +88,8 @@ class ControllerReader {
       controller.workload.volumes =
           describe_persistent_volumes(controller.spec, controller.pod_spec);
       read_store(objects_, controller);
+      controller.workload.may_run_once = may_run_once(controller);
+      controller.workload.release_settings = read_release_settings(controller.spec);
       sorted.push_back(std::move(controller));
     }
     return sorted;

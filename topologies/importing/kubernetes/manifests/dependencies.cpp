@@ -97,6 +97,10 @@ class DependencyChooser {
     for (const std::string& config_map : calls.missing_config_maps) {
       messages_.not_read(config_map, Message("ConfigMap, not in the files"));
     }
+    for (const std::string& config_map : calls.directories)
+      messages_.not_read(
+          config_map,
+          Message("shared by over 10 workloads, so it shows no calls but to data stores"));
     if (calls.has_secret_addresses) secret_users_.insert(name);
     for (const std::string& login : calls.login_services) {
       messages_.not_read(login, Message("only a NetworkPolicy names it, and it serves logins"));
@@ -228,14 +232,14 @@ void remove_unneeded_calls(const Network& network, const std::vector<Entry>& ent
     std::erase_if(calls[w].calls, [&](const Call& call) {
       const ServiceDetails& target = network.services()[call.service];
       const std::vector<std::size_t>& workloads = target.service.workloads;
-      if (call.is_declared || workloads.empty() || contains(workloads, w)) return false;
+      if (workloads.empty() || contains(workloads, w)) return false;
       const Workload& callee = network.workload(workloads[0]);
       const auto names_it = [&](const std::string& it) {
         return names_target(it, target, network);
       };
-      if (target.corrections.is_optional || callee.corrections.is_optional ||
-          std::ranges::any_of(caller.corrections.optional_dependencies, names_it))
-        return true;
+      if (std::ranges::any_of(caller.corrections.optional_dependencies, names_it)) return true;
+      if (call.is_declared) return false;
+      if (target.corrections.is_optional || callee.corrections.is_optional) return true;
       if (!is_monitoring(callee) || is_monitoring(caller)) return false;
       if (is_reached[w]) monitoring.insert(target.service.name);
       return true;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "engine/base/lists.hpp"
@@ -142,14 +143,21 @@ class EntryFinder {
     for (const Object* route : routes_) {
       if (takes_outside_requests(*route)) add_route(*route);
     }
-    for (const std::string_view type : {"LoadBalancer", "NodePort"}) {
+    const auto add_services = [&](std::string_view type, auto is_wanted) {
       for (std::size_t i = 0; i < network_.services().size(); ++i) {
         const Service& service = network_.services()[i].service;
         const bool is_front_of_routes =
             service.workloads.size() == 1 && used_proxies_.contains(service.workloads[0]);
-        if (service.type == type && !is_front_of_routes) add_service(i, {});
+        if (service.type == type && !is_front_of_routes && is_wanted(service)) add_service(i, {});
       }
-    }
+    };
+    const auto is_store = [&](const Service& service) {
+      return !service.workloads.empty() && runs_data_store(network_.workload(service.workloads[0]));
+    };
+    add_services("LoadBalancer", [](const Service&) { return true; });
+    add_services("NodePort", std::not_fn(is_store));
+    // Beside an application, the node port of a store is for its administrators.
+    if (entries_.empty()) add_services("NodePort", is_store);
     if (entries_.empty() && stopped_entry_ != nullptr) {
       messages_.error(
           stopped_entry_->origin,
@@ -178,13 +186,18 @@ class EntryFinder {
     std::vector<std::size_t> order(calls.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     sort_stably(order, std::greater{}, [&](std::size_t i) {
-      return std::pair{!is_called[i], calls[i].calls.size()};
+      return std::tuple{!is_called[i], takes_requests(i), calls[i].calls.size()};
+    });
+    const bool has_server = std::ranges::any_of(order, [&](std::size_t i) {
+      return takes_requests(i) && !stands_in_for_users(i) &&
+             !(is_called[i] && runs_data_store(network_.workload(i)));
     });
     std::vector<bool> is_reached(calls.size());
     for (const std::size_t i : order) {
       if (is_reached[i] || stands_in_for_users(i)) continue;
-      mark_reached(i, network_, calls, is_reached);
-      add_with_its_versions(i);
+      const bool is_worker = has_server && !takes_requests(i);
+      if (!is_worker || !entries_.empty()) mark_reached(i, network_, calls, is_reached);
+      if (!is_worker) add_with_its_versions(i);
     }
     messages_.assume(
         Message("No entry was found, so requests enter at what nothing calls ({}): choose with "
@@ -205,6 +218,11 @@ class EntryFinder {
   }
 
  private:
+  bool takes_requests(std::size_t workload) const {
+    return !network_.services_of(workload).empty() ||
+           !main_container(network_.workload(workload)).ports.empty();
+  }
+
   /// True for a bot or a pod of tools that offers no port.
   bool is_bot(std::size_t workload) const {
     const std::string name = network_.workload(workload).name + ":";

@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "topologies/importing/kubernetes/manifests/messages.hpp"
 
 namespace nines::kubernetes::manifests {
@@ -62,6 +64,18 @@ class Field {
   Origin origin_;
   Messages* messages_ = nullptr;
 };
+
+/// Calls `visit(path, text)` for each scalar below `value`, whatever the shape of the document.
+template <class Visit>
+void for_each_scalar(const YamlValue& value, const std::string& path, const Visit& visit) {
+  if (value.kind == YamlValue::Kind::scalar) visit(path, value.text);
+  for (std::size_t i = 0; i < value.items.size(); ++i) {
+    for_each_scalar(value.items[i], value.items.size() == 1 ? path : fmt::format("{}.{}", path, i),
+                    visit);
+  }
+  for (const auto& [key, child] : value.entries)
+    for_each_scalar(child, path.empty() ? key.text : fmt::format("{}.{}", path, key.text), visit);
+}
 
 /// True for the characters of Kubernetes names and of placeholders such as ${APP}.
 bool is_printable_name(std::string_view name);

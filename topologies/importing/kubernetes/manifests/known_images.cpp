@@ -199,8 +199,17 @@ bool has_ephemeral_data(const Workload& workload) {
                         contains(container.ports, kRedisPort) || is_sentinel(container);
   return runs_data_store(workload) && !is_cache(workload) &&
          (workload.corrections.data_use || !is_redis) &&
-         workload.store_role != StoreRole::arbiter && !workload.has_persistent_volume &&
-         !workload.has_shared_volume && !workload.has_host_data;
+         workload.store_role != StoreRole::arbiter && !workload.only_routes &&
+         !workload.has_persistent_volume && !workload.has_shared_volume && !workload.has_host_data;
+}
+
+bool never_writes_its_volume(const Workload& workload) {
+  const StoreSettings& settings = workload.store_settings;
+  // In Bitnami's image, REDIS_AOF_ENABLED defaults to yes.
+  const bool is_on_by_default = contains(image_words(workload), "bitnami") &&
+                                !settings.is_off("appendonly") && !settings.is_off("aof_enabled");
+  return workload.has_persistent_volume && !is_cache(workload) && settings.is_off("save") &&
+         !settings.is_on("appendonly") && !settings.is_on("aof_enabled") && !is_on_by_default;
 }
 
 bool runs_queue(const Workload& workload) { return contains(kQueueWords, product_of(workload)); }

@@ -24,6 +24,8 @@ bool runs_data_store(const Workload& workload);
 bool is_cache(const Workload& workload);
 /// True if it loses data that matters when its pod moves. Redis without a volume counts as a cache.
 bool has_ephemeral_data(const Workload& workload);
+/// True for a Redis that has a volume, but neither snapshots nor an append-only file.
+bool never_writes_its_volume(const Workload& workload);
 bool runs_queue(const Workload& workload);
 bool runs_haproxy(const Workload& workload);
 

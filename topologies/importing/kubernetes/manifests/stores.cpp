@@ -1,6 +1,7 @@
 #include "topologies/importing/kubernetes/manifests/stores.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include <fmt/format.h>
 
@@ -15,18 +16,20 @@ namespace {
 /// Settings of stores and of their clients that decide which writes survive, but are not simulated.
 constexpr const char* kDurabilitySettings =
     "fsync full_page_writes archive_mode sync_binlog doublewrite nojournal min_replicas_to_write "
-    "maxmemory_policy partition_handling retention_ms retention_hours";
+    "maxmemory_policy partition_handling retention_ms retention_hours aof_enabled "
+    "group_replication_start_on_boot";
 
-/// Calls `visit(path, text)` for each scalar below `value`, whatever the shape of the document.
-template <class Visit>
-void for_each_scalar(const YamlValue& value, const std::string& path, const Visit& visit) {
-  if (value.kind == YamlValue::Kind::scalar) visit(path, value.text);
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    for_each_scalar(value.items[i], value.items.size() == 1 ? path : fmt::format("{}.{}", path, i),
-                    visit);
-  }
-  for (const auto& [key, child] : value.entries)
-    for_each_scalar(child, path.empty() ? key.text : fmt::format("{}.{}", path, key.text), visit);
+/// True for a line that takes the data role from a node of Elasticsearch or OpenSearch. A list of
+/// roles that goes on in the next line does not count.
+bool denies_data_role(std::string_view line) {
+  line = line.substr(0, line.find('#'));
+  line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
+  const std::string words = " " + join(split_folded_words(line), " ") + " ";
+  const bool is_whole =
+      !line.ends_with(':') && !has_text(line, "$") && has_text(line, "[") == has_text(line, "]");
+  return has_any_text(words, {" node data false ", " node type coordinating ", " node type master ",
+                              " node type ingest "}) ||
+         (is_whole && has_text(words, " node roles ") && !has_text(words, " data "));
 }
 
 /// Reads files first, then variables, then command lines, which is the order of their precedence.
@@ -60,6 +63,10 @@ class StoreSettingsReader {
   }
   void read_text(const std::string& text) {
     if (!names_.empty()) workload_.store_settings.read(text, names_);
+    if (!is_one_of(product_of(workload_), {"elasticsearch", "opensearch"})) return;
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);)
+      workload_.only_routes |= denies_data_role(line);
   }
   void read_variable(const std::string& name, const std::string& value) {
     if (has_any_text(fold_text(name), {"password", "secret", "token"})) return;
@@ -87,6 +94,7 @@ class StoreSettingsReader {
     }
     std::vector<std::string> words = container["command"].texts();
     append(words, container["args"].texts());
+    std::ranges::replace(words, std::string(), std::string("false"));  // as in --save ""
     read_text(join(words, " ") + " true");  // a flag may come last, without a value
   }
 
@@ -177,12 +185,24 @@ void read_store(const Objects& objects, Controller& controller) {
     known = recognise_data_store(product, image_words(workload), workload.store_settings);
     // The image alone does not make the pods of a Deployment a cluster.
     if (known != nullptr && !workload.has_own_volumes && *known->markers == '\0') known = nullptr;
+    // Group Replication elects a primary, which the row for plain replicas would deny.
+    if (!workload.store_settings.value("group_replication_start_on_boot").empty()) known = nullptr;
   }
   workload.store = known;
+  workload.only_routes |=
+      main_container(workload).program == "mongos" || workload.name.ends_with("mongos");
   if (known != nullptr) workload.store_role = role_in_store(workload);
 }
 
 void link_store_members(std::vector<Workload>& workloads) {
+  for (const Workload& sentinel : workloads) {
+    if (product_of(sentinel) != "sentinel") continue;
+    for (Workload& redis : workloads) {
+      if (redis.store == find_data_store("redis") && redis.corrections.store == nullptr &&
+          redis.namespace_name == sentinel.namespace_name)
+        redis.store = find_data_store("redis-sentinel");
+    }
+  }
   for (Workload& follower : workloads) {
     if (follower.store_role == StoreRole::member) continue;
     const bool is_arbiter = follower.store_role == StoreRole::arbiter;
