@@ -106,6 +106,14 @@ set_tests_properties(coverage.regression_check coverage.library_precision
 add_executable(nines_choose snapshots/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_quick)
 
+# The default run of topologies that use the whole language.
+add_executable(nines_generate models/generated/generate.cpp)
+target_link_libraries(nines_generate PRIVATE nines_studies nines_test_paths nines_quick GTest::gtest)
+add_dependencies(optimised_tests nines_generate)
+script_test(default_runs models/generated/default_run_test.py $<TARGET_FILE:nines>
+  $<TARGET_FILE:nines_generate>)
+set_tests_properties(default_runs PROPERTIES LABELS coverage TIMEOUT 900 COST 90 PROCESSORS 2)
+
 add_executable(nines_agreement agreement/agreement_table.cpp)
 target_link_libraries(nines_agreement PRIVATE nines_studies nines_quick)
 
@@ -164,9 +172,9 @@ nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/stud
   LIBRARIES nines_studies external::sqlite)
 nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
   SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
-foreach(suite Plan Optimum Review)
+foreach(suite Plan Outputs Steps Optimum Review)
   script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
-  set_tests_properties(search.${suite} PROPERTIES LABELS search TIMEOUT 1200 COST 50)
+  set_tests_properties(search.${suite} PROPERTIES LABELS search TIMEOUT 1800 COST 50)
 endforeach()
 # MPI is optional, so also compile the code that a build without it uses.
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)

@@ -13,9 +13,12 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/editing/text/document_edit.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/standard_spellings.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::test {
@@ -59,8 +62,24 @@ struct YamlNode {
   }
 };
 
+/// Identifies a key wherever it may be written, since keys of one name differ in their help.
+inline std::string identity_of(const Parameter& p) { return p.key + ": " + p.help; }
+
+/// A key of the language, or one of its keywords.
+struct LanguageItem {
+  std::vector<std::string> path;  ///< the identities of the keys above it, then its own
+  std::string value;              ///< empty: any
+  std::string label;              ///< "groups.balance=sticky"
+};
+
 class GeneratedTopology {
  public:
+  /// Starts from a valid topology. `text()` is empty if it does not load.
+  GeneratedTopology(std::uint64_t seed, const YamlValue& document)
+      : random_(seed), policy_(all_policies().front()) {
+    accept_if_valid(to_node(document, &document_schema()), "");
+  }
+
   /// Generates a group with `policy`, then tries `attempts` times to add a feature or random key.
   GeneratedTopology(std::uint64_t seed, const Policy& policy, int attempts = 16)
       : random_(seed), policy_(policy) {
@@ -113,6 +132,54 @@ class GeneratedTopology {
     return value.to_yaml() != before && accept_if_valid(std::move(root), "");
   }
 
+  /// Tries once to write `item`, with the maps above it that are missing.
+  bool try_to_use(const LanguageItem& item) {
+    YamlNode root = root_;
+    std::vector<std::pair<std::string, YamlNode*>> maps;
+    collect_maps(root, "", maps);
+    std::vector<std::pair<YamlNode*, const Parameter*>> places;
+    for (auto key = item.path.rbegin(); key != item.path.rend() && places.empty(); ++key) {
+      for (const auto& [path, map] : maps) {
+        for (const Parameter& p : map->schema->parameters) {
+          if (*key == identity_of(p)) places.emplace_back(map, &p);
+        }
+      }
+    }
+    if (places.empty()) return false;
+    const auto [map, p] = pick(places);
+    for (const auto& set : map->schema->exactly_one_of_keys) {
+      for (const std::string& other : set) {
+        if (contains(set, p->key)) map->remove(other);
+      }
+    }
+    if (!p->replaced_by.empty()) map->remove(p->replaced_by);
+    wanted_ = item;
+    (*map)[p->key] = random_value(*p);
+    // Some keys need a second one, and some exclude another.
+    if (chance(30)) {
+      const Parameter& other = pick(map->schema->parameters);
+      if (!map->has(other.key)) (*map)[other.key] = random_value(other);
+    }
+    if (const std::string other = pick(map->entries).first; chance(30) && other != p->key)
+      map->remove(other);
+    wanted_ = {};
+    return accept_if_valid(std::move(root), item.label);
+  }
+
+  /// Tries once to give a random key this distribution.
+  bool try_to_use_distribution(const char* text) {
+    YamlNode root = root_;
+    std::vector<std::pair<std::string, YamlNode*>> maps;
+    collect_maps(root, "", maps);
+    YamlNode& map = *pick(maps).second;
+    const Parameter& p = pick(map.schema->parameters);
+    if (p.type != ValueType::distribution) return false;
+    if (p.key == "time_to_failure" || p.key == "time_to_repair")
+      map.remove(p.key == "time_to_failure" ? "mttf" : "mttr");
+    map[p.key] = text;
+    return accept_if_valid(std::move(root), text);
+  }
+
   /// Removes as many keys as possible while the topology still loads and satisfies `predicate`.
   void shrink(const std::function<bool(const Topology&)>& predicate) {
     for (std::size_t next = 0;;) {
@@ -153,6 +220,22 @@ class GeneratedTopology {
   const char* one_of(const std::vector<const char*>& options) { return pick(options); }
 
   // ---- The base topology and additions to it ----
+
+  static YamlNode to_node(const YamlValue& value, const MapSchema* schema) {
+    if (schema == nullptr || value.kind != YamlValue::Kind::map) return {to_flow_yaml(value)};
+    YamlNode map{{}, schema, {}};
+    for (const auto& [key, inner] : value.entries) {
+      const Parameter* const p = find_parameter(*schema, key.text);
+      const MapSchema* const nested = p != nullptr ? p->nested_schema.get() : nullptr;
+      if (nested == nullptr || p->type != ValueType::table || inner.entries.empty()) {
+        map[key.text] = to_node(inner, nested);
+        continue;
+      }
+      for (const auto& [name, entry] : inner.entries)
+        map[key.text][name.text] = to_node(entry, &schema_for_entry(entry, *nested));
+    }
+    return map;
+  }
 
   void try_generate_base_topology() {
     YamlNode root{{}, &document_schema(), {}};
@@ -229,7 +312,12 @@ class GeneratedTopology {
   bool accept_if_valid(YamlNode root, const std::string& addition_name) {
     std::string text;
     for (const auto& [key, value] : root.entries) text += key + ": " + value.to_yaml() + "\n";
-    LoadResult loaded = load_topology("generated.yaml", text, {});
+    LoadResult loaded{SourceText("", "")};
+    try {
+      loaded = load_topology("generated.yaml", text, {});
+    } catch (const std::invalid_argument&) {  // what only the compiled model can refuse
+      return false;
+    }
     if (!loaded.topology) return false;
     root_ = std::move(root);
     text_ = std::move(text);
@@ -287,21 +375,29 @@ class GeneratedTopology {
   void add_required_and_random_keys(YamlNode& map, const MapSchema& schema) {
     std::vector<std::string> excluded;
     for (const auto& set : schema.exactly_one_of_keys) {
-      const std::string& chosen = pick(set);
+      std::string chosen = pick(set);
+      for (const std::string& key : set) {
+        if (is_wanted(*find_parameter(schema, key))) chosen = key;
+      }
       for (const std::string& key : set) {
         if (key != chosen) excluded.push_back(key);
       }
       if (!map.has(chosen)) map[chosen] = random_value(*find_parameter(schema, chosen));
     }
     for (const Parameter& p : schema.parameters) {
-      const bool wanted = p.is_required || (nesting_depth_ > 0 && chance(20));
+      const bool wanted = p.is_required || (nesting_depth_ > 0 && chance(20)) || is_wanted(p);
       const bool is_excluded = std::count(excluded.begin(), excluded.end(), p.key) > 0;
       if (wanted && !is_excluded && p.unimplemented_feature.empty() && !map.has(p.key))
         map[p.key] = random_value(p);
     }
   }
 
+  bool is_wanted(const Parameter& p) const {
+    return !wanted_.path.empty() && contains(wanted_.path, identity_of(p));
+  }
+
   YamlNode random_value(const Parameter& p) {
+    if (!wanted_.value.empty() && wanted_.path.back() == identity_of(p)) return {wanted_.value};
     switch (p.type) {
       case ValueType::map:
       case ValueType::choice:
@@ -339,8 +435,11 @@ class GeneratedTopology {
     YamlNode inner{{}, p.nested_schema.get(), {}};
     if (p.type == ValueType::choice) {
       inner.schema = nullptr;
-      const Parameter& choice = pick(p.nested_schema->parameters);
-      inner[choice.key] = random_value(choice);
+      const Parameter* choice = &pick(p.nested_schema->parameters);
+      for (const Parameter& other : p.nested_schema->parameters) {
+        if (is_wanted(other)) choice = &other;
+      }
+      inner[choice->key] = random_value(*choice);
     } else {
       add_required_and_random_keys(inner, *p.nested_schema);
     }
@@ -422,6 +521,7 @@ class GeneratedTopology {
   std::string text_;
   LoadResult load_result_{SourceText("", "")};
   std::vector<std::string> added_feature_names_;
+  LanguageItem wanted_;
   int nesting_depth_ = 0;
   int table_entry_count_ = 0;
 };
