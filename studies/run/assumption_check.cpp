@@ -153,28 +153,45 @@ class TypicalRuns {
   std::map<AssumptionSet, Estimates> estimates_;
 };
 
+/// Returns the figures in the order of `TypicalServiceFigures`.
+std::array<Estimate, 4> figures_of(const Estimates& all, const std::string& service) {
+  const auto& s = *std::ranges::find(all.services, service, &ServiceEstimates::name);
+  const ServiceDataLoss loss = service_data_loss(all, s);
+  constexpr Estimate kZero{0.0, 0.0, 0.0};
+  return {s.downtime_per_year_s, failed_request_time_per_year_s(s),
+          loss.lost_writes_per_year.value_or(kZero),
+          loss.write_loss_events_per_year.value_or(kZero)};
+}
+
 std::vector<TypicalServiceFigures> typical_figures(const Topology& topology,
                                                    const Estimates& estimates,
                                                    const PairedEstimates& pair) {
   std::vector<TypicalServiceFigures> services;
   for (const TopologyService& service : topology.services) {
-    const auto figures_of = [&](const Estimates& all) {
-      const auto& s = *std::ranges::find(all.services, service.name, &ServiceEstimates::name);
-      const ServiceDataLoss loss = service_data_loss(all, s);
-      return std::array{s.downtime_per_year_s.value, failed_request_time_per_year_s(s).value,
-                        loss.lost_writes_per_year.value_or(Estimate{}).value,
-                        loss.write_loss_events_per_year.value_or(Estimate{}).value};
-    };
-    const std::array own = figures_of(estimates);
-    const std::array before = figures_of(pair.as_written);
-    const std::array after = figures_of(pair.typical);
+    const std::array own = figures_of(estimates, service.name);
+    const std::array before = figures_of(pair.as_written, service.name);
+    const std::array after = figures_of(pair.typical, service.name);
     const auto figure = [&](std::size_t i) {
-      return TypicalFigure{own[i], std::max(0.0, own[i] + after[i] - before[i])};
+      return TypicalFigure{own[i].value,
+                           std::max(0.0, own[i].value + after[i].value - before[i].value)};
     };
     services.push_back({service.name, figure(0), figure(1), figure(2), figure(3),
                         service.spec.reads_per_s() + service.spec.writes_per_s()});
   }
   return services;
+}
+
+/// True if the paired runs alone give each figure that has grown within a tenth.
+bool is_growth_precise(const std::vector<TypicalServiceFigures>& services,
+                       const PairedEstimates& pair) {
+  return std::ranges::all_of(services, [&](const TypicalServiceFigures& s) {
+    const std::array after = figures_of(pair.typical, s.service);
+    const auto is_precise = [&](std::size_t i, const TypicalFigure& figure, double least) {
+      return !figure.has_grown_by(least) || after[i].high - after[i].low < 0.2 * figure.typical;
+    };
+    return is_precise(0, s.downtime_s, 1.0) && is_precise(1, s.failed_request_time_s, 1.0) &&
+           is_precise(2, s.lost_writes, 0.0) && is_precise(3, s.write_loss_events, 0.0);
+  });
 }
 
 /// Returns `objective`, moved by the difference between the paired runs; null if they lack it.
@@ -288,9 +305,14 @@ void measure_typical_values(const Topology& topology, const std::vector<Assumpti
     objective.with_typical_values = typical_objective(objective, *pair);
   const AssumptionSet quoted = mark_causes(runs, measured, effects);
   if (quoted.empty()) return;
-  if (const std::optional<PairedEstimates> named = runs.pair(quoted))
-    effects.quoted_services = typical_figures(topology, estimates, *named);
-  // Typical values can add rare outages too, of which the paired runs see few.
+  const std::optional<PairedEstimates> named = runs.pair(quoted);
+  if (!named) return;
+  effects.quoted_services = typical_figures(topology, estimates, *named);
+  // New failure modes can add rare outages, which the paired runs miss however precise they look.
+  const bool adds_failures = std::ranges::any_of(quoted, [&](std::size_t a) {
+    return assumptions[a].idealisation->harm == HiddenHarm::failures;
+  });
+  if (!adds_failures && is_growth_precise(effects.quoted_services, *named)) return;
   const bool needs_rare_events =
       samples_rare_events(campaign.sampling) || plain_runs > kMaxTypicalRuns;
   if (!needs_rare_events || plain_runs <= kRunsPerBlock) return;

@@ -56,6 +56,12 @@ InputTrials::InputTrials(const LoadResult& loaded, const Campaign& campaign,
                      campaign_.horizon_s / campaign.horizon_s;
   cpu_per_load_s_ = estimated_load_cpu_s(topology) +
                     (runs_per_batch_.rare_event > 0 ? kCpuPerAdaptedPlan_s : 0.0);
+  // The first runs of a block follow the most excursions, so a short batch can cost much more.
+  if (campaign.steady_state && runs_per_batch_.rare_event > 0) {
+    const std::atomic<bool> never(false);
+    simulate(trials_.front(), 1, campaign.interrupted != nullptr ? *campaign.interrupted : never);
+    cpu_per_batch_s_ = std::max(cpu_per_batch_s_, trials_.front().rare_event_cpu_s);
+  }
 }
 
 InputTrials::Id InputTrials::add(std::map<std::uint32_t, std::string> text_by_offset,
@@ -114,6 +120,10 @@ bool InputTrials::simulate(Trial& trial, std::size_t batch_count,
                                            runs, cancelled);
     }
     if (cancelled) return false;
+    if (rare_events) {  // their `event_count` is in microseconds
+      const auto& summary = static_cast<const RunsSummary&>(*rare_events);
+      trial.rare_event_cpu_s += 1e-6 * static_cast<double>(summary.event_count);
+    }
     std::vector<double>& means = trial.means.emplace_back();
     for (const TrialMeasure& measure : measures_) {
       const auto& summary =

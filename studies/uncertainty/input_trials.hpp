@@ -51,6 +51,7 @@ class InputTrials {
     // Kept between calls of `extend` only with rare-event sampling, whose plan is costly.
     LazilyCompiledTopologyPtr topology = {};
     std::shared_ptr<const BranchPlan> plan = {};
+    double rare_event_cpu_s = 0.0;  ///< estimated, of all its batches
   };
   bool simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
 
