@@ -7,7 +7,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
-  default_runs_1 default_runs_2 ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
+  default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -142,7 +142,7 @@ long_part() {
     default_runs_*)
       build_optimised
       one tests/models/generated/default_run_test.py build/release/studies/nines \
-        build/release/tests/nines_generate --part "${1##*_}/2" ;;
+        build/release/tests/nines_generate --part "${1##*_}/6" ;;
     install) optimised -L install ;;
     real_servers)
       need servers

@@ -258,10 +258,14 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
   std::optional<StructuralAnalysis> structure =
       analyse_small_cut_sets(topology, system.services[service], fallible_count, interrupted);
   if (!structure) return {};
+  // The system also has a service for each class of requests, so its indices differ.
+  const auto declared = static_cast<std::size_t>(
+      std::ranges::find(topology.services, system.services[service].name, &TopologyService::name) -
+      topology.services.begin());
   while (structure->cut_sets.sets.empty() && fallible_count <= kMaxComponentsForTriples &&
          !structure->was_interrupted && !structure->cut_sets.is_complete &&
          structure->cut_sets.max_size_fully_searched < std::min(fallible_count, max_lowest_order)) {
-    structure = analyse_structure(topology, service,
+    structure = analyse_structure(topology, declared,
                                   {.max_cut_order = structure->cut_sets.max_size_fully_searched + 1,
                                    .max_cut_or_path_sets = kMaxSmallCutSets,
                                    .compute_probabilities = false,

@@ -38,6 +38,20 @@ services: {s: {from: users, through: g}}
   EXPECT_NEAR(sum_s / 4, 50.5, 4.0);
 }
 
+/// The classes of requests of `first` come between the two services in the compiled system.
+TEST(DefaultRun, FindsTheLargeCutSetOfASecondService) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  a: {kind: node, failures: {f: {mttf: 1y, mttr: 1h}}}
+  b-[1..5]: {kind: node, failures: {f: {mttf: 99h, mttr: 1h}}}
+groups: {a-tier: {policy: active_active, members: a}, b: {policy: active_active, members: b-*}}
+services:
+  first: {from: users, through: a-tier, writes: b, workload: {reads: 9/s, writes: 1/s}}
+  s: {from: users, through: b}
+)";
+  EXPECT_NEAR(downtime_s("run", yaml) / (365 * 86400.0), 1e-10, 0.3e-10);
+}
+
 TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
   const CommandResult result = run_on_topology("run", R"(components:
   users: {kind: client}

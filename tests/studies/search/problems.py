@@ -95,10 +95,12 @@ def varied_purchase(seed):
         f"policy: primary_replica, detection: heartbeat, failover: 20s{backup}, replication: " +
         pick(["{lag: 1min}", "{lag: 2s, disk_lag: 1s}", "{mode: synchronous, acknowledged_by: 1}",
               "{mode: in_sync_set, degrade_after: 9s}"]) + pick(["", ", quorum: true"]),
-        f"policy: quorum{backup}",
+        f"policy: quorum{backup}" + (", recovery: 2h" if burns else ""),
         *([] if burns else ["policy: active_standby, detection: heartbeat, failover: 1min"])])
     has_web = rng.random() < 0.25  # a second tier makes the search ten times as long
     spread = ["domain: dc-1", "domain: {spread: [dc-1, dc-2]}"]
+    db_place = pick(spread)
+    web_place = db_place if burns else pick(spread)  # a fire needs data to destroy
     lines = [
         "nines: 1", "types:",
         "  server: {capacity: 100/s, cost: {run: 1000 USD/y}, "
@@ -107,9 +109,9 @@ def varied_purchase(seed):
         f"domains: {{'dc-[1..2]': {{cost: {{run: {pick([100, 2000])} USD/y}}, "
         f"failures: {{power: {{mttf: 1y, mttr: 6h{burns}}}}}}}}}",
         "components:", "  users: {kind: client}",
-        f"  web-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {pick(spread)}}}"
+        f"  web-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {web_place}}}"
         if has_web else "",
-        f"  db-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {pick(spread)}}}",
+        f"  db-[1..{rng.randint(2, 3)}]: {{kind: node, type: server, {db_place}}}",
         "groups:",
         "  web: {policy: active_active, members: web-*" +
         pick(["}", ", detection: health_check}", ", detection: perfect, min_healthy: 2}"])
