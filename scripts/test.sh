@@ -7,7 +7,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
-  default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
+  search_steps default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -127,7 +127,8 @@ long_part() {
     rare_events) optimised -L experiments -R ^RareEvent ;;
     commands)
       optimised -LE "$sanitized|$statistics|models|long|coverage|install|survival|servers|search" ;;
-    search) optimised -L search ;;
+    search) optimised -L search -E '_NOT_BUILT|Steps' ;;
+    search_steps) optimised -R search.Steps ;;
     stores) optimised -L survival ;;
     intervals)
       optimised -L long -E '_NOT_BUILT|RareEventCoverage|UndersampledCoverage'

@@ -201,9 +201,10 @@ void find_costs_of_new_volumes(const CompareOptions& options, double tolerance, 
   const auto& fair = inputs.fair_baselines[i];
   if (fair->input_hash == inputs.topologies[0]->input_hash) return;
   std::vector<std::string>& names = inputs.origins[i].costs_of_new_volumes;
-  for (const TopologyService& service : fair->services)
+  for (const TopologyService& service : fair->services) {
     names.push_back(
         regression_name({ComparedMeasure::unavailability, service.name, {}, {}, {}, {}}));
+  }
   if (fair->input_hash != inputs.topologies[i]->input_hash) {
     const Comparison comparison = simulate_designs(
         options, {{"", &fair->system(), fair.get(), true}, inputs.designs[i]}, true, campaign);

@@ -119,7 +119,7 @@ class IncidentTableReader {
         "{} from '{}' {} '{}'", component_ ? "'" + name_of(component_) + "'" : "outages",
         name_of(roles_.failure_date), roles_.restore_date ? "to" : "for",
         name_of(roles_.restore_date ? roles_.restore_date : roles_.repair_time)));
-    const std::vector<std::size_t> rows = select_data_rows(
+    std::vector<std::size_t> rows = select_data_rows(
         csv_, columns_,
         {*header, *header + 1, end, columns_[*roles_.failure_date].csv_column_index}, source_,
         diagnostics_);

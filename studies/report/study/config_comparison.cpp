@@ -153,9 +153,10 @@ std::vector<CheckFinding> describe_unreached_objects(const std::vector<ConfigCha
   std::vector<CheckFinding> sentences;
   for (const ConfigChange& change : changes) {
     if (change.kind == no_longer_simulated &&
-        (is_a_path_shorter || !scaled_to_zero.contains(change.object)))
+        (is_a_path_shorter || !scaled_to_zero.contains(change.object))) {
       sentences.push_back(
           {"dropped:" + name_of_object(change.object), change.object + " no longer gets requests"});
+    }
   }
   const bool is_switch =
       !is_a_path_shorter &&
@@ -218,9 +219,10 @@ ConfigDifference compare_configurations(const ImportResult& baseline,
       describe_shortened_paths(baseline_topology, design_topology, difference.changes);
   difference.dropped = describe_unreached_objects(difference.changes, !shortened.empty());
   if (difference.dropped.empty()) difference.dropped = shortened;
-  for (CheckFinding& finding : difference.dropped)
+  for (CheckFinding& finding : difference.dropped) {
     finding.text +=
         ", which makes the figures look better (`--without NAME` leaves it out of both)";
+  }
   return difference;
 }
 

@@ -165,9 +165,10 @@ CheckOutcome judge_comparison(const Comparison& comparison,
         origins.back(), outcome.regressions);
   }
   const std::vector<ComparedDesign>& designs = comparison.designs;
-  for (std::size_t i = 1; i < designs.size(); ++i)
+  for (std::size_t i = 1; i < designs.size(); ++i) {
     add(find_regressions(designs[0], designs[i], origins[i], tolerance), origins[i],
         outcome.regressions);
+  }
   for (std::size_t i = 1; i < designs.size() && outcome.regressions.empty() && tolerance < kNever;
        ++i)
     add(find_undecided_regressions(designs[0], designs[i], tolerance), origins[i], outcome.doubts);

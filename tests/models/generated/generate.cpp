@@ -78,9 +78,10 @@ class UnusedItems {
       if (p.type == ValueType::keyword) values = p.allowed_keywords;
       if (p.type == ValueType::boolean) values = {"true", "false"};
       if (!p.ideal_keyword.empty()) values.push_back(p.ideal_keyword);
-      for (const std::string& value : values)
+      for (const std::string& value : values) {
         items_.try_emplace(identity_of(p) + value,
                            LanguageItem{item.path, value, item.label + "=" + value});
+      }
       if (p.nested_schema) add(*p.nested_schema, {item.path, "", item.label + "."});
     }
   }

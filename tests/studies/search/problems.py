@@ -97,7 +97,7 @@ def varied_purchase(seed):
               "{mode: in_sync_set, degrade_after: 9s}"]) + pick(["", ", quorum: true"]),
         f"policy: quorum{backup}" + (", recovery: 2h" if burns else ""),
         *([] if burns else ["policy: active_standby, detection: heartbeat, failover: 1min"])])
-    has_web = rng.random() < 0.25  # a second tier makes the search ten times as long
+    has_web = rng.random() < 0.1  # a second tier makes the search ten times as long
     spread = ["domain: dc-1", "domain: {spread: [dc-1, dc-2]}"]
     db_place = pick(spread)
     web_place = db_place if burns else pick(spread)  # a fire needs data to destroy
@@ -120,5 +120,5 @@ def varied_purchase(seed):
         "services: {shop: {from: users, workload: {reads: 50/s, writes: 9/s}, through: " +
         ("[web, db]}}" if has_web else "db}}"),
         f"objectives: {{availability: {pick([95, 99, 99.95])} %}}",
-        pick(["", "costs: {lost_write: 5 USD}"]) if "standby" not in store else ""]
+        pick(["", "", "", "costs: {lost_write: 5 USD}"]) if "standby" not in store else ""]
     return "\n".join(lines) + "\n"

@@ -47,9 +47,10 @@ FlatDesign flatten_design(const Topology& topology, const std::set<std::string>&
   FlatDesign flat;
   for (const auto& [key, section] : to_expanded_document(topology).entries) {
     if (key.text == kCitationKey || key.text == "layout") continue;
-    for (std::size_t i = 0; i < section.items.size(); ++i)
+    for (std::size_t i = 0; i < section.items.size(); ++i) {
       add_flat_keys("", section.items[i], ignored,
                     flat[{key.text, key.text + " " + std::to_string(i + 1)}]);
+    }
     if (key.text == "objectives" || key.text == "costs") {
       add_flat_keys("", section, ignored, flat[{key.text, key.text}]);
       continue;

@@ -97,10 +97,11 @@ class DependencyChooser {
     for (const std::string& config_map : calls.missing_config_maps) {
       messages_.not_read(config_map, Message("ConfigMap, not in the files"));
     }
-    for (const std::string& config_map : calls.directories)
+    for (const std::string& config_map : calls.directories) {
       messages_.not_read(
           config_map,
           Message("shared by over 10 workloads, so it shows no calls but to data stores"));
+    }
     if (calls.has_secret_addresses) secret_users_.insert(name);
     for (const std::string& login : calls.login_services) {
       messages_.not_read(login, Message("only a NetworkPolicy names it, and it serves logins"));
