@@ -299,7 +299,7 @@ TEST(ManifestEntries, WithoutOneTakesWhatNothingCalls) {
       read(app("a", {env("B_HOST", "b")}) + app("b") + controller("worker") +
            controller("loadgenerator", {env("A_HOST", "a")}) +
            app("ping", {env("P_HOST", "pong")}) + app("pong", {env("P_HOST", "ping")}));
-  EXPECT_EQ(reading.entries(), "a ping worker");
+  EXPECT_EQ(reading.entries(), "a ping");  // the worker has no port
   EXPECT_TRUE(tells(reading, "--entry NAME"));
 }
 
