@@ -176,7 +176,7 @@ double unsampled_impact(const DesignResultView& design, std::size_t service,
 /// Returns how far the true value may lie above the estimate, given the design's sampling warnings.
 double design_undersampling_margin(const DesignResultView& design, std::size_t service,
                                    ComparedMeasure measure) {
-  const auto service_term = [](const ServiceEstimates& s, ComparedMeasure kind) {
+  const auto service_term = [&](const ServiceEstimates& s, ComparedMeasure kind) {
     if (kind == ComparedMeasure::unavailability) return undersampling_margin(s, s.unavailability);
     const bool is_request_measure =
         kind == ComparedMeasure::failed_requests_per_year && s.failed_requests_per_year;
@@ -184,7 +184,7 @@ double design_undersampling_margin(const DesignResultView& design, std::size_t s
     // The warnings are about outages, which may explain few of the requests that fail.
     const double share = failed_request_share(s).value_or(Estimate{0.0, 0.0, 0.0}).value;
     const double margin = undersampling_margin(s, *s.failed_requests_per_year);
-    if (!(share > s.unavailability.high)) return margin;
+    if (!design.is_imported || !(share > s.unavailability.high)) return margin;
     return std::min(margin, undersampling_margin(s, s.unavailability) / share *
                                 s.failed_requests_per_year->value);
   };

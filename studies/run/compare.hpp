@@ -116,6 +116,9 @@ struct DesignResultView {
   const System& system;
   const Estimates& estimates;
   const BlockMeanSeries& blocks;
+  /// Warnings about outages then widen only their part of the failed requests. Other designs keep
+  /// the wider interval, which stored studies have exported.
+  bool is_imported = false;
 };
 /// Returns the estimate of `measure` for a service, or nullopt if the design lacks the measure.
 std::optional<Estimate> compared_estimate(const Estimates& estimates, std::size_t service,

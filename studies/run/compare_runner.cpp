@@ -141,9 +141,9 @@ class ComparisonRunner {
                             design.estimates);
       }
       if (i == 0) continue;
-      design.differences =
-          compute_measure_differences({*inputs_[0].system, designs_[0].estimates, blocks_[0]},
-                                      {system, design.estimates, blocks_[i]}, campaign_.confidence);
+      design.differences = compute_measure_differences(
+          {*inputs_[0].system, designs_[0].estimates, blocks_[0], inputs_[0].is_imported},
+          {system, design.estimates, blocks_[i], inputs_[i].is_imported}, campaign_.confidence);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }
   }
