@@ -60,6 +60,23 @@ std::uint32_t plain_runs_per_task(const System& system, const Campaign& campaign
   return runs;
 }
 
+/// True if a run has a great many events that its failures do not explain, as when a full queue
+/// accepts and rejects writes in turn. One block of such runs would take many minutes.
+bool has_flapping_runs(const System& system, const Campaign& campaign) {
+  constexpr std::uint64_t kProbeEvents = 500'000;
+  constexpr double kMaxEventsPerFailure = 100.0;
+  const double failures = system.model->expected_events_per_s() * campaign.horizon_s;
+  if (campaign.measure_options.until_first_outage || kMaxEventsPerFailure * failures > kProbeEvents)
+    return false;
+  Simulator simulator(*system.model,
+                      {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
+  simulator.begin_run(0);
+  while (simulator.process_next_instant(campaign.horizon_s)) {
+    if (simulator.event_count() > kProbeEvents) return true;
+  }
+  return false;
+}
+
 class CampaignRunner {
  public:
   CampaignRunner(const System& system, const Campaign& campaign, const Topology* topology,
@@ -80,6 +97,9 @@ class CampaignRunner {
         campaign_.runs >= kRunsPerBlock && can_predict_impacts(*topology_, system_, campaign_) &&
         run_large_model(single_failures))
       return;
+    if (campaign_.sampling == Sampling::as_needed && campaign_.runs >= kRunsPerBlock &&
+        has_flapping_runs(system_, campaign_))
+      return run_few_plain_runs();
     const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
                                campaign_.runs >= kMinRunsForRareCauseCheck;
     if (samples_rare_events(campaign_.sampling) || expects_check) start_planning();
@@ -171,6 +191,17 @@ class CampaignRunner {
       return true;
     }
     return !run_up_to(kRunsPerBlock);
+  }
+
+  void run_few_plain_runs() {
+    run_plain_blocks(kMinRunsOfLargeModel, [] { return false; });
+    if (is_interrupted_or_timed_out()) return;
+    Campaign without_objectives = campaign_;  // they would ask for a whole block
+    without_objectives.measure_options.objectives = {};
+    const std::uint64_t runs =
+        affordable_runs_of_large_model(system_, without_objectives, outcome_.summary);
+    if (runs > outcome_.summary.runs)
+      run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
   }
 
   void sample_until_stopping_rule_met() {

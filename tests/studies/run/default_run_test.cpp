@@ -52,6 +52,24 @@ services:
   EXPECT_NEAR(downtime_s("run", yaml) / (365 * 86400.0), 1e-10, 0.3e-10);
 }
 
+/// One consumer is down 20/121 of the time, and the full queue then rejects writes for a quarter of
+/// it. Both are down 1/121 of the time.
+TEST(DefaultRun, SimulatesFewYearsOfAQueueThatFlaps) {
+  const CommandResult result = run_on_topology("run --json", R"(components:
+  users: {kind: client}
+  q: {kind: node, failures: {}}
+  db-[1..2]: {kind: node, capacity: 15/s, failures: {f: {mttf: 10d, mttr: 1d}}}
+groups:
+  queue: {policy: queue, members: q, drains: 30/s, size: 4000 writes}
+  db: {policy: active_active, members: db-*, detection: perfect}
+services: {s: {from: users, through: [queue, db], workload: {writes: 20/s}}}
+)");
+  const auto json = nlohmann::json::parse(result.stdout_text);
+  EXPECT_LT(json["runs"], 64);
+  EXPECT_NEAR(json["services"]["s"]["downtime_per_year_s"]["value"].get<double>() / 86400.0,
+              365 * 6.0 / 121, 5.0);
+}
+
 TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
   const CommandResult result = run_on_topology("run", R"(components:
   users: {kind: client}
