@@ -183,7 +183,7 @@ report::DesignOrigin origin_of(const std::vector<ComparedSide>& sides, std::size
   return origin;
 }
 
-/// A pod with a volume is down for longer, but one that comes back empty has not recovered.
+/// Adds the new volumes of `design` to the baseline, so that their downtime is no regression.
 LazilyCompiledTopologyPtr baseline_with_volumes_of(const LoadedInput& baseline,
                                                    const LoadedInput& design,
                                                    const InputOptions& options) {

@@ -247,7 +247,7 @@ AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
   const bool has_losses =
       std::ranges::any_of(effects.services, &TypicalServiceFigures::loses_more_writes);
   std::vector<double> outages_s(all.size()), losses(all.size());
-  // A large service that grows by little must not hide a small one that grows by much.
+  // Count only services whose outages grow notably, or the largest service would dominate.
   std::set<std::string> counted;
   for (const TypicalServiceFigures& s : effects.services) {
     if (s.has_more_outages() || !has_outages) counted.insert(s.service);

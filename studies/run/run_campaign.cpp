@@ -97,8 +97,9 @@ class CampaignRunner {
         campaign_.runs >= kRunsPerBlock && can_predict_impacts(*topology_, system_, campaign_) &&
         run_large_model(single_failures))
       return;
+    // A few runs cannot judge an objective, so a model that has one is simulated in full.
     if (campaign_.sampling == Sampling::as_needed && campaign_.runs >= kRunsPerBlock &&
-        has_flapping_runs(system_, campaign_))
+        !campaign_.measure_options.objectives.any_set() && has_flapping_runs(system_, campaign_))
       return run_few_plain_runs();
     const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
                                campaign_.runs >= kMinRunsForRareCauseCheck;
@@ -196,10 +197,7 @@ class CampaignRunner {
   void run_few_plain_runs() {
     run_plain_blocks(kMinRunsOfLargeModel, [] { return false; });
     if (is_interrupted_or_timed_out()) return;
-    Campaign without_objectives = campaign_;  // they would ask for a whole block
-    without_objectives.measure_options.objectives = {};
-    const std::uint64_t runs =
-        affordable_runs_of_large_model(system_, without_objectives, outcome_.summary);
+    const std::uint64_t runs = affordable_runs_of_large_model(system_, campaign_, outcome_.summary);
     if (runs > outcome_.summary.runs)
       run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
   }

@@ -50,7 +50,7 @@ std::string target_name(Labels labels) {
   return parts.empty() ? "series" : join(parts, "/");
 }
 
-/// Returns no label if the series follow each other. One that ends is still seen for a while.
+/// Returns no label if the series overlap by no more than Prometheus's lookback period.
 std::set<std::string> labels_that_tell_apart(std::vector<ComponentRecords>& series, double step_s) {
   constexpr double kLookback_s = 300.0;  // Prometheus, `--query.lookback-delta`
   std::vector<Period> observed;

@@ -1,4 +1,4 @@
-// Tests that the figure in an `Assumed` line is the one that the values it names give.
+// Tests that writing the typical values of an `Assumed` line reproduces its quoted figure.
 #include <cmath>
 #include <iostream>
 

@@ -239,7 +239,7 @@ GroupSettings vault(const StoreInstallation& store) {
   return raft(1'000 * count_of(store, "performance_multiplier", 5, 10));
 }
 
-/// Followers wait `syncLimit` ticks for a silent leader. One that stops closes its connections.
+/// Followers detect a silent leader after `syncLimit` ticks, and a clean shutdown at once.
 GroupSettings zookeeper(const StoreInstallation& store) {
   const int tick_ms =
       count_of(store, "ticktime", store.settings.number("tick_time", 2'000), 99'000);
