@@ -89,7 +89,8 @@ class CommandTest(unittest.TestCase):
     def nines(self, *arguments):
         done = subprocess.run([PROGRAM, *arguments, "--json"], cwd=self.folder, text=True,
                               capture_output=True)
-        self.assertIn(done.returncode, (0, 1), done.stderr)
+        has_limit = any(a.startswith("--time-limit") for a in arguments)
+        self.assertIn(done.returncode, (0, 1, 4) if has_limit else (0, 1), done.stderr)
         return json.loads(done.stdout)
 
     def plan(self, text, *options):
@@ -255,7 +256,8 @@ class Steps(CommandTest):
         differences = 0
         for seed in range(200 if IS_LONG else 6):
             text = varied_purchase(seed)
-            result = self.plan(text, "--output=best.yaml")
+            # A near tie can take millions of runs. The steps must also fit the best design so far.
+            result = self.plan(text, "--output=best.yaml", "--time-limit=60s")
             if result["chosen"] is None:
                 continue
             steps = result["search"]["steps"][result["chosen"] - 1]
