@@ -329,6 +329,7 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
       break;
     simulator.end_run();
   }
+  warm_up.pilot_event_count += simulator.event_count();
   const std::optional<std::size_t> truncation_point =
       counter.finished_runs() > 0 ? mser5_truncation_point(counter.down_s_by_bin()) : std::nullopt;
   warm_up.transient_end_found = truncation_point.has_value() && span_s == wanted_s;
@@ -401,6 +402,7 @@ void wait_for_slow_state_changes(const System& system, const Campaign& campaign,
         changes[step][kind].add(counts.back()[kind] - counts[step][kind], 0.0);
     }
   }
+  warm_up.pilot_event_count += simulator.event_count();
   for (std::size_t step = 0; step + 1 < counts.size(); ++step) {
     for (std::size_t kind = 0; kind < counters.kind_count(); ++kind) {
       const BivariateRunSums& change = changes[step][kind];

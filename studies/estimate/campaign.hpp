@@ -39,6 +39,7 @@ struct WarmUp {
   double length_s = 0.0;  ///< discarded from the start of every run
   /// False if the pilot runs ended before the transient did; the warm-up is then half their length.
   bool transient_end_found = true;
+  std::uint64_t pilot_event_count = 0;  ///< what it cost to find the length
 };
 
 struct Campaign {

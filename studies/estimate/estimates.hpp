@@ -283,6 +283,8 @@ struct ObjectiveEstimate : Objective {
   /// downtime alone does not explain that.
   bool failed_requests_exceed_error_budget = false;
   std::optional<ErrorBudget> error_budget = {};  ///< for availability and request objectives
+  /// A default run ended within its first block, so it cannot show that the objective is met.
+  bool has_too_few_runs = false;
 
   // `check_assumptions` sets these two.
   std::shared_ptr<const ObjectiveEstimate> with_typical_values = {};

@@ -176,6 +176,8 @@ bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double re
 }
 
 bool is_shown(const ObjectiveEstimate& objective, double required_share) {
+  if (objective.has_too_few_runs)
+    return is_failing_status(objective_status(objective, required_share));
   return !is_missed_with_typical_values(objective, required_share) &&
          !objective.has_unsimulated_violations;
 }
@@ -197,6 +199,9 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     const auto runs = static_cast<double>(summary.runs);
     objectives.push_back({*objective, estimate_proportion(runs - static_cast<double>(missed), runs,
                                                           campaign.confidence)});
+    objectives.back().has_too_few_runs =
+        campaign.sampling == Sampling::as_needed &&
+        summary.runs < std::min<std::uint64_t>(kRunsPerBlock, campaign.runs);
     evaluate_objective_means(campaign, services, objectives.back());
     if (objective->window_s)
       return judge_per_window(campaign, summary, services, objectives.back());

@@ -19,6 +19,10 @@ namespace nines {
 namespace {
 
 constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
+// Where rare-event sampling does not apply, plain runs end here however wide their intervals are.
+constexpr double kMaxDefaultPlainCpu_s = 20.0;
+// A default run gives up rare-event sampling if its pilot alone takes this long.
+constexpr double kMaxDefaultPilotCpu_s = 5.0;
 // CPU time that the check for missed rare causes may always use.
 constexpr double kMinRareCauseCpuBudget_s = 1.0;
 constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
@@ -97,10 +101,10 @@ class CampaignRunner {
         campaign_.runs >= kRunsPerBlock && can_predict_impacts(*topology_, system_, campaign_) &&
         run_large_model(single_failures))
       return;
-    // A few runs cannot judge an objective, so a model that has one is simulated in full.
     if (campaign_.sampling == Sampling::as_needed && campaign_.runs >= kRunsPerBlock &&
-        !campaign_.measure_options.objectives.any_set() && has_flapping_runs(system_, campaign_))
+        has_flapping_runs(system_, campaign_))
       return run_few_plain_runs();
+    if (campaign_.sampling == Sampling::as_needed) max_pilot_cpu_s_ = kMaxDefaultPilotCpu_s;
     const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
                                campaign_.runs >= kMinRunsForRareCauseCheck;
     if (samples_rare_events(campaign_.sampling) || expects_check) start_planning();
@@ -127,8 +131,8 @@ class CampaignRunner {
     }
     branch_plan_ = outcome_.branch_plan.value_or(nullptr);
     if (!branch_plan_) {
-      outcome_.needs_rare_cause_check =
-          outcome_.needs_rare_cause_check && !can_sample_rare_events(system_, campaign_);
+      if (outcome_.branch_plan && can_sample_rare_events(system_, campaign_))
+        outcome_.needs_rare_cause_check = false;  // there is nothing to force
       report_rare_event_progress({});
       return false;
     }
@@ -152,13 +156,14 @@ class CampaignRunner {
   void start_planning() {
     planning_.emplace(campaign_, time_left_s(),
                       [this, warm_up = outcome_.warm_up](const std::atomic<bool>& cancelled) {
-                        return plan_branches(system_, campaign_, warm_up, topology_, cancelled);
+                        return plan_branches_within(max_pilot_cpu_s_, system_, campaign_, warm_up,
+                                                    topology_, cancelled);
                       });
   }
   /// Stores the plan in the outcome. Returns false if planning was cancelled.
   bool finish_planning() {
     if (!planning_) start_planning();
-    std::shared_ptr<const BranchPlan> plan = planning_->take_result();
+    auto plan = planning_->take_result();
     const bool is_cancelled = planning_->is_cancelled();
     planning_.reset();
     if (!is_cancelled) outcome_.branch_plan = std::move(plan);
@@ -197,7 +202,10 @@ class CampaignRunner {
   void run_few_plain_runs() {
     run_plain_blocks(kMinRunsOfLargeModel, [] { return false; });
     if (is_interrupted_or_timed_out()) return;
-    const std::uint64_t runs = affordable_runs_of_large_model(system_, campaign_, outcome_.summary);
+    Campaign without_objectives = campaign_;  // they would ask for a whole block
+    without_objectives.measure_options.objectives = {};
+    const std::uint64_t runs =
+        affordable_runs_of_large_model(system_, without_objectives, outcome_.summary);
     if (runs > outcome_.summary.runs)
       run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
   }
@@ -243,6 +251,10 @@ class CampaignRunner {
       return are_plain_runs_precise(system_, with_precision, summary, topology_) ||
              are_only_minor_outages_imprecise(system_, campaign_, summary);
     };
+    const auto is_too_slow = [&] {
+      return campaign_.sampling == Sampling::as_needed &&
+             estimated_cpu_s(system_, summary) >= kMaxDefaultPlainCpu_s;
+    };
     if (!are_initial_plain_runs_done(system_, summary)) {
       run_plain_blocks(campaign_.runs - summary.runs, [&] {
         return summary.runs < campaign_.runs && are_initial_plain_runs_done(system_, summary);
@@ -256,8 +268,11 @@ class CampaignRunner {
       const auto runs = static_cast<double>(summary.runs);
       const double needed = std::max(
           1.5 * runs, runs_for_default_precision(system_, with_precision, summary, topology_));
-      if (summary.runs < campaign_.runs) {
-        run_plain_blocks(campaign_.runs - summary.runs, is_precise_now);
+      if (summary.runs < campaign_.runs && !is_too_slow()) {
+        run_plain_blocks(campaign_.runs - summary.runs,
+                         [&] { return is_precise_now() || is_too_slow(); });
+        if (!is_interrupted_or_timed_out() && !is_precise_now())
+          outcome_.stop_reason = StopReason::run_limit;
       } else if (needed / runs * estimated_cpu_s(system_, summary) <= kMaxPlainCpu_s) {
         run_plain_blocks(static_cast<std::uint64_t>(needed - runs), is_precise_now);
         if (!is_interrupted_or_timed_out() && is_precise_now())
@@ -351,7 +366,8 @@ class CampaignRunner {
   CampaignOutcome& outcome_;
   std::shared_ptr<const BranchPlan> branch_plan_;
   Clock::time_point start_time_ = Clock::now();
-  std::optional<BackgroundTask<std::shared_ptr<const BranchPlan>>> planning_;
+  double max_pilot_cpu_s_ = kNever;
+  std::optional<BackgroundTask<std::optional<std::shared_ptr<const BranchPlan>>>> planning_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/uncertainty/influence.hpp"
 #include "studies/uncertainty/input_draws.hpp"
@@ -32,6 +33,8 @@ constexpr double kNegligibleSampleError = 0.03;
 // For log downtime in the pilot. If a pilot sample has no downtime, all samples get the most runs.
 constexpr double kTargetNoiseToInputVariance = 0.25;
 constexpr double kMinInputSamplingCpuBudget_s = 0.5;
+// In steady state, each sample searches for its own warm-up. This limits all searches together.
+constexpr double kWarmUpSearchCpuBudget_s = 20.0;
 
 /// The variance between the means of samples, and the part of it that is simulation noise.
 struct VarianceOfSamples {
@@ -207,6 +210,9 @@ std::optional<InputUncertainty> sample_if_affordable(const LoadResult& loaded,
                                                      const CampaignOutcome& outcome,
                                                      const std::function<void(double)>& progress) {
   const LazilyCompiledTopology& topology = *loaded.topology;
+  const double warm_up_search_s = 1e-6 * cpu_per_event_us(topology.system()) *
+                                  static_cast<double>(outcome.warm_up.pilot_event_count);
+  if (kDefaultInputSamples * warm_up_search_s > kWarmUpSearchCpuBudget_s) return std::nullopt;
   const RunsPerSampleChooser chooser(topology, sampler, outcome);
   const auto is_affordable = [&](RunsPerSample runs, double budget_factor) {
     return kDefaultInputSamples * chooser.cpu_per_sample_s(runs) <=

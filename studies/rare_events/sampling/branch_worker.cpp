@@ -134,9 +134,10 @@ class RareEventBlockWorker final : public BlockWorker {
     return {std::move(summary), count};
   }
 
-  void run_pilot(PilotPhase phase, BranchBudgetAllocator& allocator, BranchPlan& plan,
+  bool run_pilot(PilotPhase phase, BranchBudgetAllocator& allocator, BranchPlan& plan,
                  const std::atomic<bool>& cancelled) {
-    const auto [first_run, cpu_budget_us] = phase;
+    const auto [first_run, cpu_budget_us, max_cpu_us] = phase;
+    max_cpu_us_ = max_cpu_us;
     ledger_.on_failure_set_found = [&](std::size_t impact_index, const CutSet& elements) {
       plan.failure_sets.add(impact_index, elements);
     };
@@ -151,6 +152,7 @@ class RareEventBlockWorker final : public BlockWorker {
       allocator.add_pilot_run(ledger_.impact_totals, ns_to_us(trunk_cpu_ns() - cpu_before_ns));
     }
     plan.excursion_budget = excursion_budget_;
+    return !is_abandoned_;
   }
 
  private:
@@ -197,7 +199,7 @@ class RareEventBlockWorker final : public BlockWorker {
                : trunk_end_s();
   }
 
-  bool is_cancelled() const { return cancelled_->load(std::memory_order_relaxed); }
+  bool is_cancelled() const { return is_abandoned_ || cancelled_->load(std::memory_order_relaxed); }
 
   /// Simulates one unbiased run (trunk) and all branches split off it. Returns false if cancelled.
   bool simulate_run(std::uint32_t run_number, const std::atomic<bool>& cancelled) {
@@ -322,6 +324,7 @@ class RareEventBlockWorker final : public BlockWorker {
       trunk.seed = hash_mix(trunk.seed);
       simulate_period(trunk);
       end_excursion_period(trunk);
+      is_abandoned_ = ns_to_us(total_cpu_ns()) > max_cpu_us_;
       if (trunk.is_over()) return;
       trunk.attribution.begin_period(trunk.now_s(), trunk.now_s() + campaign_.horizon_s);
       weighted_runs += trunk.weight;
@@ -488,6 +491,8 @@ class RareEventBlockWorker final : public BlockWorker {
   std::size_t depth_ = 0;                        ///< index of the trunk that is being simulated
   std::deque<ExcursionStart> excursion_starts_;  ///< by the depth of the branch's trunk
   const std::atomic<bool>* cancelled_ = nullptr;
+  double max_cpu_us_ = kNever;
+  bool is_abandoned_ = false;
   std::uint64_t excursion_period_count_ = 0;
   std::uint64_t branch_seed_ = 0;
   std::uint64_t run_count_ = 0;
@@ -499,10 +504,10 @@ class RareEventBlockWorker final : public BlockWorker {
 
 }  // namespace
 
-void run_branch_pilot(const System& system, const Campaign& campaign, const WarmUp& warm_up,
+bool run_branch_pilot(const System& system, const Campaign& campaign, const WarmUp& warm_up,
                       PilotPhase phase, BranchBudgetAllocator& allocator, BranchPlan& plan,
                       const std::atomic<bool>& cancelled) {
-  RareEventBlockWorker(system, campaign, warm_up, std::make_shared<BranchPlan>(plan))
+  return RareEventBlockWorker(system, campaign, warm_up, std::make_shared<BranchPlan>(plan))
       .run_pilot(phase, allocator, plan, cancelled);
 }
 

@@ -29,11 +29,13 @@ inline double run_setup_cpu_us(const Model& model) {
 inline constexpr std::uint32_t kMaxPilotRuns = 1'000;  ///< for each phase of the pilot
 struct PilotPhase {
   std::uint32_t first_run = 0;
-  double cpu_budget_us = 0.0;
+  double cpu_budget_us = 0.0;  ///< no run begins after this
+  double max_cpu_us = kNever;  ///< a run that follows excursions for longer is abandoned
 };
 
 /// Simulates pilot runs for `allocator`. Adds the failure sets and excursions that occur to `plan`.
-void run_branch_pilot(const System& system, const Campaign& campaign, const WarmUp& warm_up,
+/// Returns false if a run was abandoned.
+bool run_branch_pilot(const System& system, const Campaign& campaign, const WarmUp& warm_up,
                       PilotPhase phase, BranchBudgetAllocator& allocator, BranchPlan& plan,
                       const std::atomic<bool>& cancelled);
 

@@ -125,6 +125,13 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
                                                 const std::atomic<bool>& cancelled) {
+  return plan_branches_within(kNever, system, campaign, warm_up, topology, cancelled)
+      .value_or(nullptr);
+}
+
+std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
+    double max_cpu_s, const System& system, const Campaign& campaign, const WarmUp& warm_up,
+    const Topology* topology, const std::atomic<bool>& cancelled) {
   if (!can_sample_rare_events(system, campaign)) return nullptr;
   const RareEventSourceList sources(system);
   // If everything happens on a schedule, there is no rare event to force.
@@ -147,9 +154,10 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
   BranchBudgetAllocator allocator(system, sources, plan.rules);
   std::uint32_t first_run = kFirstBranchPilotRunNumber;
   for (const double cpu_budget_us : {kFirstPilotCpuBudget_us, kSecondPilotCpuBudget_us}) {
-    run_branch_pilot(system, campaign, warm_up,
-                     {std::exchange(first_run, first_run + kMaxPilotRuns), cpu_budget_us},
-                     allocator, plan, cancelled);
+    const PilotPhase phase{std::exchange(first_run, first_run + kMaxPilotRuns), cpu_budget_us,
+                           1e6 * max_cpu_s};
+    if (!run_branch_pilot(system, campaign, warm_up, phase, allocator, plan, cancelled))
+      return std::nullopt;
     if (cancelled) return nullptr;
     plan.failure_sets.update_importance();
     plan.allocation = allocator.allocate(plan.failure_sets, plan.runs_per_block);

@@ -37,6 +37,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
 #include "studies/estimate/campaign.hpp"
 
@@ -65,6 +66,10 @@ bool can_sample_rare_events(const System& system, const Campaign& campaign);
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
                                                 const std::atomic<bool>& cancelled);
+/// Like `plan_branches`, but returns nullopt once a steady-state pilot has used `max_cpu_s`.
+std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
+    double max_cpu_s, const System& system, const Campaign& campaign, const WarmUp& warm_up,
+    const Topology* topology, const std::atomic<bool>& cancelled);
 /// Builds a plan from the given failure sets, with no search and no pilot runs.
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 FailureSets sets);

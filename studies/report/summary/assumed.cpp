@@ -156,7 +156,9 @@ std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assump
 AssumptionList assumptions_behind(const Estimates& estimates, const ObjectiveEstimate& objective,
                                   double required_share) {
   AssumptionList behind;
-  if (!estimates.assumption_effects || is_shown(objective, required_share)) return behind;
+  if (!estimates.assumption_effects || objective.has_too_few_runs ||
+      is_shown(objective, required_share))
+    return behind;
   const bool is_measured = is_missed_with_typical_values(objective, required_share);
   for (const CheckedAssumption& a : estimates.assumption_effects->assumptions) {
     const bool hides_growth = objective.is_rpo() ? a.hides_losses : a.hides_outages;
@@ -167,6 +169,7 @@ AssumptionList assumptions_behind(const Estimates& estimates, const ObjectiveEst
 
 std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
                              const ObjectiveEstimate& objective, double required_share) {
+  if (objective.has_too_few_runs) return i18n("too few runs were simulated");
   const std::string claims =
       claims_text(i18n, assumptions_behind(estimates, objective, required_share));
   return is_missed_with_typical_values(objective, required_share)

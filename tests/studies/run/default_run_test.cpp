@@ -63,9 +63,11 @@ groups:
   queue: {policy: queue, members: q, drains: 30/s, size: 4000 writes}
   db: {policy: active_active, members: db-*, detection: perfect}
 services: {s: {from: users, through: [queue, db], workload: {writes: 20/s}}}
+objectives: {availability: 80 %}
 )");
   const auto json = nlohmann::json::parse(result.stdout_text);
   EXPECT_LT(json["runs"], 64);
+  EXPECT_EQ(json["objectives"]["availability"]["strict_verdict"], "not_shown");
   EXPECT_NEAR(json["services"]["s"]["downtime_per_year_s"]["value"].get<double>() / 86400.0,
               365 * 6.0 / 121, 5.0);
 }
