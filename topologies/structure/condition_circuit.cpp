@@ -1,6 +1,7 @@
 #include "topologies/structure/condition_circuit.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "engine/base/lists.hpp"
@@ -15,6 +16,28 @@ std::vector<ConditionCircuit::Input> with_weights(const std::vector<ConditionCir
   for (std::size_t i = 0; i < ids.size(); ++i)
     inputs[i] = {ids[i], weights.empty() ? 1 : static_cast<std::uint32_t>(weights[i])};
   return inputs;
+}
+
+/// True if the witness of group `g` needs that group, directly or through other things.
+bool witness_needs_its_group(const Topology& topology, std::size_t g) {
+  std::set<ComponentOrGroupRef> visited;
+  std::vector<ComponentOrGroupRef> pending{{false, *topology.groups[g].quorum_witness}};
+  while (!pending.empty()) {
+    const ComponentOrGroupRef ref = pending.back();
+    pending.pop_back();
+    if (!visited.insert(ref).second) continue;
+    if (ref.is_group) {
+      const TopologyGroup& group = topology.groups[ref.index];
+      append(pending, group.members);
+      for (const AnyOfDependency& clause : group.dependencies) append(pending, clause);
+      if (group.quorum_witness) pending.push_back({false, *group.quorum_witness});
+    } else {
+      const TopologyComponent& component = topology.components[ref.index];
+      for (const AnyOfDependency& clause : component.dependencies) append(pending, clause);
+      for (const std::size_t host : component.candidate_hosts) pending.push_back({false, host});
+    }
+  }
+  return visited.contains({true, g});
 }
 
 }  // namespace
@@ -197,7 +220,8 @@ ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g, bool for_r
   if (!for_reads || !(group.spec.reads.is(ReadTarget::any) || group.spec.read_quorum)) {
     const MajorityRule majority = majority_rule(group, members.size());
     std::vector<Input> voters = with_weights(members, majority.member_votes);
-    if (group.quorum_witness)
+    // A witness that needs the group stops with it, so it cannot restore a lost majority.
+    if (group.quorum_witness && !witness_needs_its_group(topology_, g))
       voters.push_back({is_usable({false, *group.quorum_witness}), majority.witness_votes});
     needed.push_back(at_least(majority.required_votes, voters));
     if (restricts_quorum_leaders(group))
