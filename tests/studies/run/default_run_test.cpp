@@ -72,16 +72,18 @@ objectives: {availability: 80 %}
               365 * 6.0 / 121, 5.0);
 }
 
-/// Either member's failure stops the service: 365 d × (1 − (200/201)²) = 3.6 d.
+/// The witness stops with the primary, so nothing fails over: about 365 d / 201 = 1.8 d.
 TEST(DefaultRun, AcceptsAWitnessThatNeedsItsOwnGroup) {
   const std::string yaml = R"(components:
   users: {kind: client}
   w: {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, depends_on: c}
   c-[1..2]: {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}}
-groups: {c: {policy: quorum, members: c-*, witness: w}}
+groups:
+  c: {policy: active_standby, members: c-*, witness: w, quorum: true, detection: heartbeat,
+      failover: 10s}
 services: {s: {from: users, through: c}}
 )";
-  EXPECT_NEAR(downtime_s("run", yaml) / 86400.0, 3.62, 0.15);
+  EXPECT_NEAR(downtime_s("run", yaml) / 86400.0, 1.82, 0.1);
 }
 
 TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
