@@ -31,6 +31,10 @@ std::size_t find_invalid_utf8(std::string_view text) {
 }
 
 std::size_t count_code_points(std::string_view text) {
+  // Minified JSON is one long line, which is counted for each column. This loop is vectorised.
+  unsigned char bits = 0;
+  for (const char byte : text) bits |= static_cast<unsigned char>(byte);
+  if (bits < 0x80) return text.size();
   std::size_t count = 0;
   for (std::size_t pos = 0; pos < text.size(); ++count) decode_code_point(text, pos);
   return count;
