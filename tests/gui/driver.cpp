@@ -3,7 +3,6 @@
 #include <QClipboard>
 #include <QCompleter>
 #include <QDir>
-#include <QElapsedTimer>
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QProcess>
@@ -26,7 +25,7 @@ QStringList diff_lines(const QString& before, const QString& after) {
   write_file_bytes(folder.filePath("after"), after.toUtf8());
   QProcess diff;
   diff.start("diff", {"-U0", "-F^\\$ ", folder.filePath("before"), folder.filePath("after")});
-  EXPECT_TRUE(diff.waitForFinished());
+  EXPECT_TRUE(diff.waitForFinished(kHangTimeout_ms));
   QStringList lines = to_qstring(diff.readAllStandardOutput().toStdString()).split('\n').mid(2);
   lines.replaceInStrings(QRegularExpression("^@@.*@@ ?"), "");
   return lines.filter(QRegularExpression("^[-+$]"));
@@ -208,9 +207,9 @@ class ScriptedWindowDriver final : public MainWindowTest {
   }
 
   /// Types continuously until a crash recovery snapshot appears, and prints the snapshot. Gives up
-  /// after a timeout that is longer than the delay within which a snapshot is due.
+  /// after typing for longer than the delay within which a snapshot is due.
   void type_until_recovery_snapshot() {
-    constexpr int kTimeout_ms = 3500;
+    constexpr int kMaxKeystrokes = 70;
     const QDir folder(path_in_home("recovery"));
     QString snapshot = "nothing was kept";
     const auto find_snapshot = [&] {
@@ -221,9 +220,9 @@ class ScriptedWindowDriver final : public MainWindowTest {
       }
       return snapshot.startsWith('{');
     };
-    QElapsedTimer clock;
-    for (clock.start(); clock.elapsed() < kTimeout_ms && !find_snapshot(); QTest::qWait(50)) {
+    for (int count = 0; count < kMaxKeystrokes && !find_snapshot(); ++count) {
       QTest::keyClicks(&window().editor(), "x");
+      QTest::qWait(50);
     }
     // Remove the paths before collapsing the typed "x"s, because a folder name may contain "x" too.
     output_lines_ << mask_folder_paths(snapshot).replace(QRegularExpression("x+"), "x");

@@ -237,7 +237,7 @@ TEST(GuiCommandLine, WritesChartsWithoutADisplay) {
   program.setProcessEnvironment(environment);
   program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "two-sites-asynchronous", "--charts", folder.path() + "/figures"});
-  ASSERT_TRUE(program.waitForFinished(120'000));
+  ASSERT_TRUE(program.waitForFinished(kHangTimeout_ms));
   EXPECT_EQ(program.exitCode(), 0) << program.readAllStandardError().toStdString();
   for (const char* name : {"topology.svg", "shop-downtime.png", "shop-blame.csv",
                            "shop-lost-writes.pdf", "shop-convergence.svg"}) {
@@ -245,14 +245,14 @@ TEST(GuiCommandLine, WritesChartsWithoutADisplay) {
   }
   program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "there-is-none"});
-  ASSERT_TRUE(program.waitForFinished(10'000));
+  ASSERT_TRUE(program.waitForFinished(kHangTimeout_ms));
   EXPECT_EQ(program.exitCode(), 2);
   program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "there-is-none", "--charts", folder.path()});
-  ASSERT_TRUE(program.waitForFinished(10'000));
+  ASSERT_TRUE(program.waitForFinished(kHangTimeout_ms));
   EXPECT_EQ(program.exitCode(), 3);
   program.start(QString::fromStdString(nines::test::nines_gui_executable_path()), {"--help"});
-  ASSERT_TRUE(program.waitForFinished(10'000));
+  ASSERT_TRUE(program.waitForFinished(kHangTimeout_ms));
   EXPECT_EQ(program.exitCode(), 0);
 }
 

@@ -8,6 +8,7 @@
 #include "gui/style/formatting.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
+#include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 
 namespace nines::gui::test {
@@ -16,7 +17,7 @@ namespace {
 using ScreenCallback = std::function<void(const QString&)>;
 
 void wait_until_idle(const MainWindow& window) {
-  if (!QTest::qWaitFor([&] { return !window.is_busy(); }, 120'000)) qFatal("the window stays busy");
+  if (!wait_for([&] { return !window.is_busy(); })) qFatal("the window stays busy");
 }
 
 void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {

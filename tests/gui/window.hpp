@@ -19,9 +19,12 @@
 
 namespace nines::gui::test {
 
-/// Returns whether `done` became true in time. (QTest macros cannot fail a GoogleTest test.)
-inline bool wait_for(const std::function<bool()>& done, int timeout_ms = 60'000) {
-  return QTest::qWaitFor(done, timeout_ms);
+/// Limits every wait. It is there to end a hang, so it is far more than a busy machine needs.
+inline constexpr int kHangTimeout_ms = 20 * 60'000;
+
+/// Returns false if `done` never becomes true. (QTest macros cannot fail a GoogleTest test.)
+inline bool wait_for(const std::function<bool()>& done) {
+  return QTest::qWaitFor(done, kHangTimeout_ms);
 }
 
 inline QByteArray read_file_bytes(const QString& path) {

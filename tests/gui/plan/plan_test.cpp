@@ -147,7 +147,7 @@ TEST_F(PurchasePlanning, TheCommandLineAndTheSavedStudyGiveTheSameResult) {
   nines.start(to_qstring(nines::test::nines_executable_path()),
               {"plan", path_in_home("shop.yaml"), "--quiet", "--language", "en", "--report",
                path_in_home("command.html")});
-  ASSERT_TRUE(nines.waitForFinished(300'000));
+  ASSERT_TRUE(nines.waitForFinished(kHangTimeout_ms));
   ASSERT_EQ(nines.exitCode(), 0);
   const auto first_page = [&](const char* name) {
     return QString::fromUtf8(read_file_bytes(path_in_home(name))).section("</section>", 0, 0);

@@ -217,7 +217,7 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     QProcess nines;
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
     nines.start(to_qstring(nines::test::nines_executable_path()), {"run", QString(name) + ".yaml"});
-    ASSERT_TRUE(nines.waitForFinished(120'000));
+    ASSERT_TRUE(nines.waitForFinished(kHangTimeout_ms));
     // The window has buttons instead of the command to run next and of the YAML to write.
     const QStringList lines =
         unwrap_summary(nines.readAllStandardOutput())

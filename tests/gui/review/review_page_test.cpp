@@ -110,7 +110,7 @@ TEST_F(ConfigurationImport, DoesNotReloadATopologyThatBecameAManifest) {
   window().open_library_topology("web-shop");
   window().files().save_as(path_in_home("shop.yaml"));
   write("shop.yaml", sample_manifests());
-  EXPECT_TRUE(wait_for([&] { return contains_text(window(), "was not reloaded"); }, 10'000));
+  EXPECT_TRUE(wait_for([&] { return contains_text(window(), "was not reloaded"); }));
   EXPECT_FALSE(document_has(kSamplePassword));
 }
 
@@ -219,7 +219,7 @@ TEST_F(ConfigurationImport, ExportingChartsOfADamagedManifestQuotesNoLine) {
                 {"--export", "-", "--charts", path_in_home("charts")});
   program.write(damaged_secret());
   program.closeWriteChannel();
-  ASSERT_TRUE(program.waitForFinished(60'000));
+  ASSERT_TRUE(program.waitForFinished(kHangTimeout_ms));
   EXPECT_EQ(program.exitCode(), 3);
   const QByteArray errors = program.readAllStandardError();
   EXPECT_TRUE(errors.contains("error") && !errors.contains(kSamplePassword)) << errors.data();

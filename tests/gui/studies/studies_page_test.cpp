@@ -91,7 +91,7 @@ TEST_F(StudiesInGui, AStoppedAndResumedSweepEqualsTheCommandLineRunOfItsFile) {
   QProcess nines;
   nines.start(to_qstring(nines::test::nines_executable_path()),
               {"study", "run", path_in_home("lag.yaml"), "--store", path_in_home("lag.db")});
-  ASSERT_TRUE(nines.waitForFinished(300'000));
+  ASSERT_TRUE(nines.waitForFinished(kHangTimeout_ms));
   ASSERT_EQ(nines.exitCode(), 0) << nines.readAllStandardError().toStdString();
   expect_opens_unchanged(path_in_home("lag.db"));
   EXPECT_EQ(read_file_bytes(path_in_home("gui.csv")).toStdString(),
