@@ -19,6 +19,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nines" / "lint"
+TESTS_PER_UNIT = 50
 
 
 @dataclass
@@ -43,18 +44,37 @@ def write_includes(source: Path, paths: list[Path]) -> None:
                               for path in paths))
 
 
-def read_compile_command(entry: dict[str, str]) -> Unit | None:
-    """Returns the unit of an entry of compile_commands.json, or None for Qt's generated code."""
-    source = Path(entry["file"])
-    if not source.exists() or source.name == "mocs_compilation.cpp":
-        return None
-    if source.parent.name == "Unity":
-        # Drop sources that only a build generates.
-        paths = re.findall(r'^#include "(.*)"', source.read_text(), re.MULTILINE)
-        source = source.with_suffix(".lint.cpp")
-        write_includes(source, [path for path in map(Path, paths) if path.exists()])
-    arguments = shlex.split(entry["command"])
-    return read_unit(source, arguments[1:arguments.index("-o")])
+def list_sources(build: Path) -> list[tuple[Path, list[str]]]:
+    """Returns the source and flags of each unit of the build, without Qt's generated code.
+
+    The headers of a unit take longer than most tests, so test programs with the same flags share
+    units. Each test file has its own namespace.
+    """
+    sources = []
+    tests: dict[tuple[str, ...], list[Path]] = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        source = Path(entry["file"])
+        if not source.exists() or source.name == "mocs_compilation.cpp":
+            continue
+        arguments = shlex.split(entry["command"])
+        flags = arguments[1:arguments.index("-o")]
+        if source.parent.name == "Unity":
+            # Drop sources that only a build generates.
+            names = re.findall(r'^#include "(.*)"', source.read_text(), re.MULTILINE)
+            paths = [path for path in map(Path, names) if path.exists()]
+            if all(path.name.endswith("_test.cpp") for path in paths):
+                tests.setdefault(tuple(flags), []).extend(paths)
+                continue
+            source = source.with_suffix(".lint.cpp")
+            write_includes(source, paths)
+        sources.append((source, flags))
+    for test_flags, paths in tests.items():
+        paths.sort()
+        for start in range(0, len(paths), TESTS_PER_UNIT):
+            source = build / f"tests_{len(sources)}.cpp"
+            write_includes(source, paths[start:start + TESTS_PER_UNIT])
+            sources.append((source, list(test_flags)))
+    return sources
 
 
 @cache
@@ -92,10 +112,11 @@ def check(unit: Unit) -> bool:
 def main() -> int:
     build, *names = sys.argv[1:]
     files = {Path(name).resolve() for name in names}
-    commands = json.loads((Path(build) / "compile_commands.json").read_text())
+    sources = list_sources(Path(build).resolve())
+    os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1"  # see build_resources.cmake
     CACHE.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        units = [unit for unit in pool.map(read_compile_command, commands) if unit]
+        units = list(pool.map(lambda source: read_unit(*source), sources))
         units = [unit for unit in units if files.intersection(unit.inputs)]
         covered = {path for unit in units for path in unit.inputs}
         for number, path in enumerate(sorted(files - covered)):
