@@ -26,14 +26,6 @@ option(NINES_PORTABLE "Link all C++ libraries statically; see scripts/release.sh
 
 include(scripts/build_resources.cmake)
 
-# The compiler cache, where it is installed. What it keeps serves every clone: paths count from the
-# root of the source, or of the project that takes nines as a library.
-find_program(CCACHE ccache)
-if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env
-    CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE})
-endif()
-
 # The libraries also go into a shared one, nines.hpp, which shows nothing else.
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
@@ -55,19 +47,7 @@ target_compile_options(nines_flags INTERFACE
 target_compile_definitions(nines_flags INTERFACE $<$<BOOL:${NINES_DCHECKS}>:NINES_DCHECKS>)
 target_include_directories(nines_flags INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 
-# Only the engine gets the full optimisation of a release build; the rest builds faster with less.
-# nines_hot: code that runs at every event.
-add_library(nines_hot INTERFACE)
-target_compile_options(nines_hot INTERFACE $<$<CONFIG:Release>:-O2>)
-# nines_quick: code that runs once per topology or per block of runs.
-add_library(nines_quick INTERFACE)
-target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>
-  # Only small functions are inlined, which shortens the build.
-  "$<$<CXX_COMPILER_ID:GNU>:-fno-inline-functions-called-once;--param=max-inline-insns-single=10>")
-# nines_cold: code that runs once per command.
-add_library(nines_cold INTERFACE)
-target_compile_options(nines_cold INTERFACE $<$<CONFIG:Release>:-Og> $<$<CONFIG:Debug>:-O0>)
-
+include(scripts/optimisation.cmake)
 include(scripts/dependencies.cmake)
 
 add_subdirectory(engine)

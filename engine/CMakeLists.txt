@@ -43,7 +43,15 @@ target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boo
 # The event loop is one unit, so that its calls can be inlined.
 file(GLOB event_loop run/*.cpp contract/*.cpp random/arithmetic.cpp random/random.cpp)
 set_source_files_properties(${event_loop} PROPERTIES UNITY_GROUP event_loop)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Release)
+  # With its defaults, Clang's event loop is up to 7 % slower than GCC's.
+  target_compile_options(nines_engine PRIVATE "SHELL:-mllvm -inline-threshold=1000")
+  if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")  # Intel's jump conditional code erratum
+    target_compile_options(nines_engine PRIVATE -mbranches-within-32B-boundaries)
+  endif()
+endif()
 nines_compile_in_units(nines_engine 600)
+nines_link_first(nines_engine)
 
 # The same models as Markov chains. By itself: what only simulates is built without it.
 add_library(nines_solver STATIC
@@ -66,3 +74,4 @@ add_library(nines_solver STATIC
   solve/transient.cpp)
 target_link_libraries(nines_solver PUBLIC nines_engine PRIVATE Eigen3::Eigen nines_hot)
 nines_compile_in_units(nines_solver 250)
+nines_link_first(nines_solver)

@@ -3,7 +3,7 @@
 file(GLOB sources CONFIGURE_DEPENDS catalogue/*.cpp components/*.cpp declarations/*.cpp specs/*.cpp
   policies/*.cpp)
 add_library(nines_policies OBJECT ${sources})
-target_link_libraries(nines_policies PRIVATE nines_engine nines_quick)
+target_link_libraries(nines_policies PRIVATE nines_engine nines_warm)
 nines_compile_in_units(nines_policies 400)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechanisms/*.cpp
@@ -11,6 +11,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechan
 add_library(nines_models STATIC ${sources} $<TARGET_OBJECTS:nines_policies>)
 target_link_libraries(nines_models PUBLIC nines_engine PRIVATE nines_hot)
 nines_compile_in_units(nines_models 400)
+nines_link_first(nines_models)
 # False alarms of g++ 12 when a small_vector is moved, and inside fmt's buffers (GCC bug 105329).
 foreach(name nines_models nines_policies)
   target_compile_options(${name} PRIVATE

@@ -91,12 +91,40 @@ need() {
   quietly "looking for packages" apt_get update
   local i
   for i in "${!missing[@]}"; do
+    [[ ${missing[i]} == *"|"* ]] || continue
     for name in ${missing[i]//|/ }; do
       if apt-cache show "$name" >/dev/null 2>&1; then break; fi
     done
     missing[i]=$name
   done
   quietly "installing" apt_get install -y --no-install-recommends "${missing[@]}"
+}
+
+# prefer_clang: has CMake take Clang, which builds nines much sooner than GCC, unless CXX names a
+# compiler. Some pairs of Clang and libstdc++ do not work together.
+prefer_clang() {
+  [ -z "${CXX:-}" ] || return 0
+  if clang++ -std=c++20 -fsyntax-only -x c++ - 2>/dev/null <<END; then export CXX=clang++; fi
+#include <chrono>
+#include <ranges>
+static_assert(__clang_major__ >= 14);
+END
+}
+
+# configure_shared CMAKE-ARGUMENT…: configures build/run, which run.sh and test.sh share. They only
+# ever switch parts on, and no part changes how another is compiled. Sets `errors` if it fails.
+configure_shared() {
+  local cache=build/run/CMakeCache.txt
+  if [ -f build/run/build.ninja ]; then
+    cp -p $cache $cache.before
+    errors=$(cmake -B build/run "$@" 2>&1 >/dev/null) && return
+    cp -p $cache.before $cache # what worked must still build, though Qt is missing
+  else
+    errors=$(prefer_clang; cmake -B build/run -G Ninja -DCMAKE_BUILD_TYPE=Release -DNINES_GUI=OFF \
+      -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF "$@" 2>&1 >/dev/null) && return
+    rm -rf $cache build/run/CMakeFiles # the next try may have another compiler
+  fi
+  return 1
 }
 
 # build DIRECTORY TARGETS CMAKE-ARGUMENT…: configures once, and builds what has changed.

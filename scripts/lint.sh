@@ -2,7 +2,7 @@
 # Runs the linters on the whole tree: ./scripts/lint.sh [FILE…]
 # With C++ files as arguments, clang-tidy checks only the translation units that include them.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-need run gui release test
+need run gui python test lint
 
 # list_files PATTERN…: tracked files, and new ones that are not ignored.
 list_files() {

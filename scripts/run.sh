@@ -4,32 +4,28 @@
 # Installs packages only if the system, or the active conda environment, lacks a dependency.
 where=$PWD
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-directory=run target=nines gui=OFF sections=(run) processor_min=17
+program=studies/nines sections=(run) options=()
 if [ "${1:-}" = --gui ]; then
   shift
-  directory=gui target=nines-gui gui=ON sections=(run gui) processor_min=21
+  program=gui/nines-gui sections=(run gui) options=(-DNINES_GUI=ON)
 fi
 
-# Leaves no cache after a failure, because the next try may have another compiler.
-configure() {
-  errors=$(cmake -B "build/$directory" -G Ninja -DCMAKE_BUILD_TYPE=Release -DNINES_TESTS=OFF \
-    -DNINES_BENCHMARKS=OFF -DNINES_GUI=$gui 2>&1 >/dev/null) && return
-  rm -rf "build/$directory/CMakeCache.txt" "build/$directory/CMakeFiles"
-  return 1
-}
-
-if [ ! -f "build/$directory/build.ninja" ]; then
-  if ! configure; then
+if [ ! -f build/run/build.ninja ] || [ ! -f "build/run/$program" ]; then
+  if ! configure_shared "${options[@]}"; then
     command -v apt-get >/dev/null || give_up "$errors"
     need "${sections[@]}"
-    configure || give_up "$errors"
+    configure_shared "${options[@]}" || give_up "$errors"
   fi
-  echo "Building $target, once: about $(((processor_min - 1) / $(nproc) + 1)) min" >&2
+  echo "Building ${program#*/}, once: a few minutes" >&2
 fi
-build "$directory" "$target"
+build run "${program#*/}"
 here=$PWD
+if [ "$program" = gui/nines-gui ]; then
+  [ -e build/gui ] || ln -s run build/gui # for scripts that install the GUI from there
+  cd "$where"
+  exec "$here/build/run/$program" "$@"
+fi
 cd "$where"
-if [ $gui = ON ]; then exec "$here/build/gui/gui/nines-gui" "$@"; fi
 case "${1:-}" in
   "" | -*) set -- web-shop "$@" ;;
 esac

@@ -1,22 +1,34 @@
 #!/usr/bin/env bash
 # Installs what the tests need, builds, and runs the tests.
-#   ./scripts/test.sh                the quick tests
+#   ./scripts/test.sh                the quick tests, in the build of run.sh
+#   ./scripts/test.sh --extras       sanitizers, and the tests of tests/extra_tests.txt
+#   ./scripts/test.sh --full         the quick tests, then the extras
 #   ./scripts/test.sh --long PART…   parts of the long tests, each within 30 minutes on two cores
-#   ./scripts/test.sh --long         the quick tests, then every part
+#   ./scripts/test.sh --long         all of --full, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
-  search_steps default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz release)
+  search_steps default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
+  release)
 usage() {
-  echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
+  echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
 }
-[ "${1:---long}" = --long ] || usage
-parts=("${@:2}")
+stages=() parts=("${@:2}")
+case "$*" in
+  "") stages=(quick_tests) ;;
+  --extras) stages=(extra_tests) ;;
+  --full) stages=(quick_tests extra_tests) ;;
+  --long) stages=(quick_tests extra_tests) parts=("${all_parts[@]}") ;;
+  "--long "*) ;;
+  *) usage ;;
+esac
 for part in "${parts[@]}"; do [[ " ${all_parts[*]} " == *" $part "* ]] || usage; done
-if [ $# -eq 1 ]; then parts=("${all_parts[@]}"); fi
-need run gui release test
+sections=(run gui python test) options=(-DNINES_GUI=ON -DNINES_TESTS=ON)
+if [ $# -gt 0 ]; then sections+=(release full) options+=(-DNINES_BENCHMARKS=ON); fi
+need "${sections[@]}"
+configure_shared "${options[@]}" || give_up "$errors"
 export CTEST_OUTPUT_ON_FAILURE=1
 # Sanitizers end the program at the first finding, so that it cannot be overlooked.
 export ASAN_OPTIONS=detect_leaks=1 UBSAN_OPTIONS=print_stacktrace=1
@@ -38,7 +50,9 @@ suite() {
   shift
   log=$(mktemp)
   # One more than there are cores: some tests wait for servers, or for the clock.
-  if ctest --test-dir "$directory" -j"$(($(nproc) + 1))" "$@" >"$log" 2>&1; then :; else tail -c 20000 "$log"; fi
+  # The time limit is there to end a hang, so it is far more than a slow machine needs.
+  ctest --test-dir "$directory" -j"$(($(nproc) + 1))" --timeout 3600 "$@" >"$log" 2>&1 ||
+    tail -c 20000 "$log"
   grep -E 'tests passed|\(.* tests?\)$' "$log" || true
   # A test that was skipped, or not found, has shown nothing; but Slurm's daemons may not run here.
   if grep -qE ' slurm .*\*\*\*Skipped' "$log"; then echo "not shown here: studies under Slurm"; fi
@@ -79,30 +93,33 @@ fuzz() {
   return $status
 }
 
-build_optimised() {
-  build release "nines nines-gui nines-figures nines_library nines_python nines_generated_files
-    optimised_tests nines_bench nines_gui_bench" --preset release
-}
+build_optimised() { build run extra_tests; }
 
 # With sanitizers: the engine, which handles memory itself, and the reader, which meets any file.
 sanitized='engine|topologies'
 
+extras="^($(grep -v '^#' tests/extra_tests.txt | paste -sd '|'))\$"
+
 quick_tests() {
-  timed "build: optimised" build_optimised
-  timed "statistics, studies, commands, GUI, installation" \
-    suite build/release -LE "$sanitized|long|servers" -E _NOT_BUILT
-  # That of threads is mostly one file: by itself it would leave a core idle.
+  timed "build" build run quick_tests
+  timed "quick tests" suite build/run -LE 'long|servers' -E "_NOT_BUILT|$extras"
+}
+
+extra_tests() {
+  # Each build ends in one long unit, which by itself would leave a core idle.
   build tsan blocks_tests --preset tsan &
   local of_threads=$!
   timed "build: sanitizers" build debug sanitized_tests --preset debug
+  timed "build: benchmarks and library" build run extra_tests
   wait $of_threads
+  timed "slow tests, benchmarks, installation and other software" suite build/run -R "$extras"
   timed "engine and language with sanitizers" suite build/debug -L "$sanitized"
   timed "thread sanitizer" suite build/tsan -L engine -R Blocks
 }
 
 optimised() {
   build_optimised
-  suite build/release -E _NOT_BUILT "$@"
+  suite build/run -E _NOT_BUILT "$@"
 }
 
 # with_ubsan TARGETS LABELS
@@ -114,8 +131,8 @@ with_ubsan() {
 # cached_coverage GRAMMAR [OPTION…]: a second part judges all cases, and reuses those of the first.
 cached_coverage() {
   build_optimised
-  one tests/coverage/coverage.py build/release/studies/nines "tests/coverage/$1.rules" "${@:2}" \
-    --cache build/release/coverage_cache
+  one tests/coverage/coverage.py build/run/studies/nines "tests/coverage/$1.rules" "${@:2}" \
+    --cache build/run/coverage_cache
 }
 
 long_part() {
@@ -131,7 +148,7 @@ long_part() {
     search_steps) optimised -R search.Steps ;;
     stores) optimised -L survival ;;
     intervals)
-      optimised -L long -E '_NOT_BUILT|RareEventCoverage|UndersampledCoverage'
+      optimised -L long -E '_NOT_BUILT|^mutation|RareEventCoverage|UndersampledCoverage'
       optimised -R coverage.library_precision ;;
     rare_intervals_1) optimised -R "RareEventCoverage.*/($slow_examples)" ;;
     rare_intervals_2) optimised -R RareEventCoverage -E "/($slow_examples)" ;;
@@ -142,18 +159,18 @@ long_part() {
     combinations_2 | lasting_states_2) cached_coverage "${1%_2}" ;;
     default_runs_*)
       build_optimised
-      one tests/models/generated/default_run_test.py build/release/studies/nines \
-        build/release/tests/nines_generate --part "${1##*_}/6" ;;
+      one tests/models/generated/default_run_test.py build/run/studies/nines \
+        build/run/tests/nines_generate --part "${1##*_}/6" ;;
     install) optimised -L install ;;
     real_servers)
       need servers
-      build release nines --preset release
-      suite build/release -L servers -E '^release$' ;;
+      build run nines
+      suite build/run -L servers -E '^release$' ;;
     release)
       need servers
-      build release nines --preset release
+      build run nines
       scripts/release.sh portable
-      suite build/release -R '^release$' ;;
+      suite build/run -R '^release$' ;;
     ubsan_engine) with_ubsan sanitized_tests "$sanitized" ;;
     ubsan_studies)
       with_ubsan "study_tests cli_tests lesson_tests" 'studies|cli'
@@ -162,12 +179,16 @@ long_part() {
     threads)
       build tsan "blocks_tests study_tests" --preset tsan
       suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.*NumberOfThreads' ;;
+    mutations) optimised -R mutation.patches_apply ;;
+    gcc)
+      CXX=g++ build gcc nines --preset release -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF
+      one tests/snapshots/results.py build/gcc/studies/nines ;;
     fuzz) build fuzz reader_fuzz --preset fuzz; one fuzz ;;
     *) optimised -R "^coverage.$1\$" ;;
   esac
 }
 
-if [ $# -le 1 ]; then quick_tests; fi
+for stage in "${stages[@]}"; do "$stage"; done
 export NINES_LONG=1
 for part in "${parts[@]}"; do timed "long: $part" long_part "$part"; done
 

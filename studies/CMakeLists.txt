@@ -1,4 +1,4 @@
-# Many questions of a model, and the command line.
+# Estimates, studies, reports, the command line and the public APIs.
 set(version_header ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 set(write_version ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION}
   -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/version/version.cmake)
@@ -16,8 +16,9 @@ target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 nines_compile_in_units(nines_rare_events 400)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE external::sqlite
-  nlohmann_json::nlohmann_json nines_quick)
+  nlohmann_json::nlohmann_json nines_warm)
 nines_compile_in_units(nines_studies 270)
+nines_link_first(nines_studies)
 add_dependencies(nines_studies nines_version)
 target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp
 target_compile_definitions(nines_studies PRIVATE $<$<BOOL:${NINES_MPI}>:NINES_WITH_MPI>)
@@ -27,7 +28,7 @@ add_library(nines_library SHARED nines.cpp)
 add_library(nines::nines ALIAS nines_library)
 set_target_properties(nines_library PROPERTIES OUTPUT_NAME nines EXPORT_NAME nines
   VERSION ${PROJECT_VERSION} SOVERSION 0)
-target_link_libraries(nines_library PRIVATE nines_studies nines_quick)
+target_link_libraries(nines_library PRIVATE nines_studies nines_cold)
 target_include_directories(nines_library INTERFACE
   $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 if(NOT NINES_PORTABLE)  # C++ objects cannot pass between two copies of the runtime
@@ -49,7 +50,7 @@ if(pybind11_FOUND)
   pybind11_add_module(nines_python MODULE NO_EXTRAS python/module.cpp)
   set_target_properties(nines_python PROPERTIES OUTPUT_NAME nines UNITY_BUILD OFF
     LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/python)
-  target_link_libraries(nines_python PRIVATE nines_report nines_quick)
+  target_link_libraries(nines_python PRIVATE nines_report nines_cold)
   install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER} COMPONENT python)
   if(SKBUILD)  # a wheel has no share folder; see topologies/document/library.cpp
     install(DIRECTORY ../topologies/library DESTINATION nines_data/topologies COMPONENT python)
@@ -83,7 +84,7 @@ target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_c
 nines_compile_in_units(nines_cli 200)
 
 add_executable(nines cli/main.cpp)
-target_link_libraries(nines PRIVATE nines_cli)
+target_link_libraries(nines PRIVATE nines_cli nines_cold)
 install(TARGETS nines COMPONENT nines)
 install(DIRECTORY library lessons DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
 install(FILES study.schema.json DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)

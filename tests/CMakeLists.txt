@@ -1,18 +1,18 @@
-# Tests mirror the layers. Each suite has a label: `ctest -L models`. scripts/test.sh says which run
-# optimised and which with sanitizers.
+# Tests mirror the layers. Each suite has a label: `ctest -L models`. extra_tests.txt lists those
+# that only `scripts/test.sh --full` runs.
 include(GoogleTest)
 # The compiler collects its garbage less often: 5 % less time for 250 MB more.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
 
 # The one file that knows where the build lies, so that the compiler cache serves other clones.
 add_library(nines_test_paths STATIC support/paths.cpp)
-target_link_libraries(nines_test_paths PUBLIC nines_flags)
+target_link_libraries(nines_test_paths PUBLIC nines_flags PRIVATE nines_cold)
 set_source_files_properties(support/paths.cpp PROPERTIES COMPILE_DEFINITIONS
   "NINES_SOURCE_DIRECTORY=\"${PROJECT_SOURCE_DIR}\";NINES_BUILD_DIRECTORY=\"${PROJECT_BINARY_DIR}\"")
 
 # The slow, obvious simulator that the fast one is held to.
 add_library(nines_reference STATIC engine/run/reference_simulator.cpp)
-target_link_libraries(nines_reference PUBLIC nines_engine)
+target_link_libraries(nines_reference PUBLIC nines_engine PRIVATE nines_hot)
 
 # Every test file must be taken by a test program or by a test; the end of this file checks that.
 file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
@@ -36,30 +36,36 @@ function(script_test name script)
   set_property(DIRECTORY PROPERTY untaken_tests ${left})
 endfunction()
 
-# What scripts/test.sh builds. Each test program belongs to one of the two.
-add_custom_target(optimised_tests)
+# What scripts/test.sh builds: for the quick tests, for --full, and for --full with sanitizers.
+add_custom_target(quick_tests)
+add_custom_target(extra_tests)
+add_dependencies(extra_tests quick_tests nines_library nines_generated_files)
 add_custom_target(sanitized_tests)
 
 # TESTS: paths for `take_tests`. SOURCES: other files.
 # COST: long ones begin first, so that no core waits for them at the end, and those that wait for
 # servers run beside the longest.
 # AT_ONCE: all tests in one process, where each takes no longer than to start one.
+# OPTIMISED: the tests' own code takes most of their time.
 function(nines_test name)
-  cmake_parse_arguments(ARG "AT_ONCE" "LABEL" "TESTS;SOURCES;LIBRARIES" ${ARGN})
+  cmake_parse_arguments(ARG "AT_ONCE;OPTIMISED" "LABEL" "TESTS;SOURCES;LIBRARIES" ${ARGN})
   take_tests(tests ${ARG_TESTS})
   add_executable(${name} ${tests} ${ARG_SOURCES})
   if(ARG_LABEL MATCHES "engine|topologies")
     add_dependencies(sanitized_tests ${name})
-  else()
-    add_dependencies(optimised_tests ${name})
   endif()
-  target_link_libraries(${name} PRIVATE ${ARG_LIBRARIES} nines_test_paths nines_quick GTest::gtest
-    GTest::gtest_main)
+  if(ARG_LABEL STREQUAL long)
+    add_dependencies(extra_tests ${name})
+  else()
+    add_dependencies(quick_tests ${name})
+  endif()
+  target_link_libraries(${name} PRIVATE ${ARG_LIBRARIES} nines_test_paths
+    $<IF:$<BOOL:${ARG_OPTIMISED}>,nines_warm,nines_cold> GTest::gtest GTest::gtest_main)
   if(ARG_AT_ONCE)
     add_test(NAME ${name} COMMAND ${name} --gtest_brief=1)
-    set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 900 COST 50)
+    set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" COST 50)
   else()
-    gtest_discover_tests(${name} DISCOVERY_TIMEOUT 60 PROPERTIES LABELS "${ARG_LABEL}" TIMEOUT 1200)
+    gtest_discover_tests(${name} DISCOVERY_TIMEOUT 600 PROPERTIES LABELS "${ARG_LABEL}")
   endif()
 endfunction()
 
@@ -73,52 +79,57 @@ nines_test(reference_tests LABEL reference TESTS reference
 
 # Every figure of the library and of generated topologies, and what whole commands print, beside what was
 # recorded.
-script_test(snapshots.results snapshots/results.py $<TARGET_FILE:nines>)
+script_test(snapshots.results snapshots/results.py $<TARGET_FILE:nines> --part sample)
+script_test(snapshots.results_rest snapshots/results.py $<TARGET_FILE:nines> --part rest)
 script_test(snapshots.commands snapshots/commands.py $<TARGET_FILE:nines>)
 script_test(equivalent_inputs snapshots/equivalent_inputs.py $<TARGET_FILE:nines>)
 script_test(reserved_words studies/report/reserved_words_test.py $<TARGET_FILE:nines>)
-set_tests_properties(snapshots.results snapshots.commands equivalent_inputs
-  PROPERTIES LABELS reference TIMEOUT 600 COST 90)
-set_tests_properties(snapshots.results equivalent_inputs PROPERTIES PROCESSORS 2)
+set_tests_properties(snapshots.results snapshots.results_rest snapshots.commands equivalent_inputs
+  PROPERTIES LABELS reference COST 90)
+set_tests_properties(snapshots.results snapshots.results_rest equivalent_inputs
+  PROPERTIES PROCESSORS 2)
 if(NINES_GUI)  # some of its scripts drive the window
-  script_test(snapshots.generated_inputs snapshots/generated_inputs.py $<TARGET_FILE:nines>)
-  set_tests_properties(snapshots.generated_inputs
-    PROPERTIES LABELS reference TIMEOUT 900 COST 300 PROCESSORS 2)
+  script_test(snapshots.generated_inputs snapshots/generated_inputs.py $<TARGET_FILE:nines>
+    --part sample)
+  script_test(snapshots.generated_inputs_rest snapshots/generated_inputs.py $<TARGET_FILE:nines>
+    --part rest)
+  set_tests_properties(snapshots.generated_inputs snapshots.generated_inputs_rest
+    PROPERTIES LABELS reference COST 300 PROCESSORS 2)
 endif()
 script_test(snapshots.failure_report snapshots/failure_report_test.py $<TARGET_FILE:nines>)
 script_test(mutation.patches_apply mutation/mutation_test.py --check)
 script_test(korean_catalogue studies/report/format/korean_catalogue_test.py)
-set_tests_properties(snapshots.failure_report mutation.patches_apply korean_catalogue
-  PROPERTIES LABELS reference TIMEOUT 120)
+set_tests_properties(snapshots.failure_report korean_catalogue PROPERTIES LABELS reference)
+set_tests_properties(mutation.patches_apply PROPERTIES LABELS long)
 # Confidence intervals of generated topologies, against the exact solver.
 file(GLOB grammars CONFIGURE_DEPENDS coverage/*.rules)
 foreach(grammar ${grammars})
   cmake_path(GET grammar STEM name)
   script_test(coverage.${name} coverage/coverage.py $<TARGET_FILE:nines> ${grammar})
-  set_tests_properties(coverage.${name} PROPERTIES LABELS coverage TIMEOUT 3600 COST 90
+  set_tests_properties(coverage.${name} PROPERTIES LABELS coverage COST 90
     PROCESSORS 2)
 endforeach()
 script_test(coverage.regression_check coverage/regression_check_test.py $<TARGET_FILE:nines>)
 script_test(coverage.library_precision coverage/library_precision_test.py $<TARGET_FILE:nines>)
 set_tests_properties(coverage.regression_check coverage.library_precision
-  PROPERTIES LABELS coverage TIMEOUT 1800 COST 90 PROCESSORS 2)
+  PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
 # Chooses the recorded topologies.
 add_executable(nines_choose snapshots/choose.cpp)
-target_link_libraries(nines_choose PRIVATE nines_studies nines_quick)
+target_link_libraries(nines_choose PRIVATE nines_studies nines_cold)
 
 # The default run of topologies that use the whole language.
 add_executable(nines_generate models/generated/generate.cpp)
-target_link_libraries(nines_generate PRIVATE nines_studies nines_test_paths nines_quick GTest::gtest)
-add_dependencies(optimised_tests nines_generate)
+target_link_libraries(nines_generate PRIVATE nines_studies nines_test_paths nines_cold GTest::gtest)
+add_dependencies(extra_tests nines_generate)
 script_test(default_runs models/generated/default_run_test.py $<TARGET_FILE:nines>
   $<TARGET_FILE:nines_generate>)
-set_tests_properties(default_runs PROPERTIES LABELS coverage TIMEOUT 900 COST 90 PROCESSORS 2)
+set_tests_properties(default_runs PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
 
 add_executable(nines_agreement agreement/agreement_table.cpp)
-target_link_libraries(nines_agreement PRIVATE nines_studies nines_quick)
+target_link_libraries(nines_agreement PRIVATE nines_studies nines_cold)
 
 add_executable(nines_measured reference/measured_table.cpp)
-target_link_libraries(nines_measured PRIVATE nines_studies nines_test_paths nines_quick)
+target_link_libraries(nines_measured PRIVATE nines_studies nines_test_paths nines_cold)
 
 if(NINES_BENCHMARKS)
   find_package(benchmark REQUIRED)
@@ -136,11 +147,12 @@ if(NINES_BENCHMARKS)
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
     "--benchmark_filter=small_1_year|${beside_simpy}pair_loop|kind/quorum|/12$|/30$")
+  add_dependencies(extra_tests nines_bench)
   set_tests_properties(bench_runs PROPERTIES LABELS bench)
 endif()
 
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.
-nines_test(solver_tests LABEL solver TESTS engine/solve LIBRARIES nines_solver)
+nines_test(solver_tests OPTIMISED LABEL solver TESTS engine/solve LIBRARIES nines_solver)
 nines_test(blocks_tests LABEL engine TESTS engine/run/blocks LIBRARIES nines_engine)
 nines_test(engine_tests LABEL engine TESTS engine LIBRARIES nines_solver nines_reference)
 nines_test(models_tests LABEL models TESTS models manual
@@ -174,11 +186,11 @@ nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/pl
   SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
 foreach(suite Plan Outputs Steps Optimum Review)
   script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
-  set_tests_properties(search.${suite} PROPERTIES LABELS search TIMEOUT 1800 COST 50)
+  set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
 endforeach()
 # MPI is optional, so also compile the code that a build without it uses.
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
-target_link_libraries(nines_without_mpi PRIVATE nines_studies)
+target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
 nines_test(verdict_tests LABEL reference TESTS studies/report
   LIBRARIES nines_cli nlohmann_json::nlohmann_json)
@@ -189,58 +201,60 @@ add_dependencies(survival_tests nines)
 # A Slurm of one machine, where its daemons are installed and may run.
 script_test(slurm slurm/slurm_test.sh $<TARGET_FILE:nines>
   ${PROJECT_SOURCE_DIR}/docs/guides/slurm ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/kill.yaml)
-set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 TIMEOUT 300 COST 200)
+set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 COST 200)
 # A HAProxy of its own, beside what `nines import` makes of the same files.
 script_test(haproxy reference/haproxy_test.py
   $<TARGET_FILE:nines>)
-set_tests_properties(haproxy PROPERTIES LABELS reference TIMEOUT 300 COST 200)
+set_tests_properties(haproxy PROPERTIES LABELS reference COST 200)
 # Lost writes, against a program that follows each write, and against Redis and PostgreSQL.
 script_test(every_write reference/every_write_test.py $<TARGET_FILE:nines>)
-set_tests_properties(every_write PROPERTIES LABELS reference TIMEOUT 600)
+set_tests_properties(every_write PROPERTIES LABELS reference)
 script_test(real_servers reference/real_data_loss_test.py $<TARGET_FILE:nines>)
-set_tests_properties(real_servers PROPERTIES LABELS servers TIMEOUT 900)
+set_tests_properties(real_servers PROPERTIES LABELS servers)
 script_test(real_prometheus reference/real_prometheus_test.py $<TARGET_FILE:nines>)
-set_tests_properties(real_prometheus PROPERTIES LABELS servers TIMEOUT 300)
+set_tests_properties(real_prometheus PROPERTIES LABELS servers)
 script_test(history studies/fit/history_test.py $<TARGET_FILE:nines>)
-set_tests_properties(history PROPERTIES LABELS experiments TIMEOUT 900)
+set_tests_properties(history PROPERTIES LABELS experiments)
 # What the scripts do on a machine that installs updates.
 script_test(packages install/packages_test.sh
   ${PROJECT_SOURCE_DIR})
 script_test(run_script install/run_script_test.sh ${PROJECT_SOURCE_DIR})
 script_test(manual_pages manual/pages_test.py)
-set_tests_properties(packages run_script manual_pages PROPERTIES LABELS install TIMEOUT 60)
+set_tests_properties(packages run_script manual_pages PROPERTIES LABELS install)
 # The files that scripts/release.sh has built.
 script_test(release install/release_test.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
-set_tests_properties(release PROPERTIES LABELS servers TIMEOUT 1200)
+set_tests_properties(release PROPERTIES LABELS servers)
 # What is installed, without its source.
 script_test(install install/install_test.sh
   ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
-set_tests_properties(install PROPERTIES LABELS install TIMEOUT 1800 COST 100)
+set_tests_properties(install PROPERTIES LABELS install COST 100)
 # The page about notebooks, with pandas and R, and the Python module.
 if(TARGET nines_python)
   script_test(notebooks manual/notebooks_test.py
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
-  set_tests_properties(notebooks PROPERTIES LABELS install TIMEOUT 600 COST 50)
+  script_test(python_module manual/python_module_test.py ${PROJECT_BINARY_DIR})
+  set_tests_properties(notebooks python_module PROPERTIES LABELS install COST 50)
+  add_dependencies(quick_tests nines_python)
 endif()
 
 script_test(fit_against_r reference/fit_test.py
   $<TARGET_FILE:nines>)
-set_tests_properties(fit_against_r PROPERTIES LABELS install TIMEOUT 300)
+set_tests_properties(fit_against_r PROPERTIES LABELS install)
 
 # Every command that the manual shows.
 script_test(manual manual/commands_test.py
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/studies ${PROJECT_BINARY_DIR}/gui)
-set_tests_properties(manual PROPERTIES LABELS install TIMEOUT 900 COST 100)
+set_tests_properties(manual PROPERTIES LABELS install COST 100)
 script_test(workflow manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
-set_tests_properties(workflow PROPERTIES LABELS install TIMEOUT 120)
+set_tests_properties(workflow PROPERTIES LABELS install)
 nines_test(cli_tests LABEL cli TESTS studies/cli LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests nines)
 
 if(NINES_GUI)
   nines_test(report_tests LABEL reports TESTS gui/charts/report)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
-  target_link_libraries(nines_driver PUBLIC nines_gui nines_quick nines_test_paths Qt6::Test
+  target_link_libraries(nines_driver PUBLIC nines_gui nines_cold nines_test_paths Qt6::Test
     GTest::gtest)
   # The window for the scripts of snapshots/generated_inputs.py.
   add_executable(nines_driven gui/driver_main.cpp)
@@ -249,7 +263,7 @@ if(NINES_GUI)
   add_executable(gui_tests gui/main.cpp ${sources})
   target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
-  add_dependencies(optimised_tests gui_tests nines_driven)
+  add_dependencies(quick_tests gui_tests nines_driven)
   # One process for each suite: a window takes longer to start than most tests to run.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
   foreach(source ${sources})
@@ -261,13 +275,13 @@ if(NINES_GUI)
   list(REMOVE_DUPLICATES suites)
   foreach(name ${suites})
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
-    set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
+    set_tests_properties(gui.${name} PROPERTIES LABELS gui COST 50
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen" FAIL_REGULAR_EXPRESSION "Running 0 tests")
   endforeach()
   script_test(gui.UnderX gui/under_x.sh $<TARGET_FILE:gui_tests>
     --gtest_filter=CanvasEditing.*:InteractivePlayback.*:Robustness.SwitchesToTheDarkThemeAndBack
     --gtest_brief=1)
-  set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" TIMEOUT 900 COST 200)
+  set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" COST 200)
   # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
     gui.LessonUi gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
@@ -278,7 +292,8 @@ if(NINES_GUI)
 
   if(NINES_BENCHMARKS)
     add_executable(nines_gui_bench bench/gui_bench.cpp)
-    target_link_libraries(nines_gui_bench PRIVATE nines_gui Qt6::Test)
+    target_link_libraries(nines_gui_bench PRIVATE nines_gui nines_cold Qt6::Test)
+    add_dependencies(extra_tests nines_gui_bench)
     add_test(NAME gui_bench_runs COMMAND nines_gui_bench 5)
     set_tests_properties(gui_bench_runs PROPERTIES LABELS bench
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
@@ -293,7 +308,7 @@ if(NOT NINES_GUI)
   list(FILTER left EXCLUDE REGEX "^gui/")
 endif()
 if(NOT TARGET nines_python)
-  list(REMOVE_ITEM left manual/notebooks_test.py)
+  list(REMOVE_ITEM left manual/notebooks_test.py manual/python_module_test.py)
 endif()
 if(left)
   message(FATAL_ERROR "These tests would never run; add them to tests/CMakeLists.txt: ${left}")

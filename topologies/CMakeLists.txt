@@ -8,8 +8,9 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text|editing/changes)/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver
-  PRIVATE external::yaml Iconv::Iconv ${CMAKE_DL_LIBS} nines_quick)
+  PRIVATE external::yaml Iconv::Iconv ${CMAKE_DL_LIBS} nines_warm)
 nines_compile_in_units(nines_topologies 300)
+nines_link_first(nines_topologies)
 # The one file that knows where the source and the installed data lie, so that the compiler cache
 # serves other clones.
 set(source_folder ${PROJECT_SOURCE_DIR})
@@ -36,21 +37,28 @@ endforeach()
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS importing/common/data_stores.cpp)
 configure_file(importing/common/nines_store_examples.hpp.in
   ${PROJECT_BINARY_DIR}/generated/nines_store_examples.hpp @ONLY)
+# Only a cluster's manifests are large enough for the speed of their importer to matter.
+file(GLOB_RECURSE kubernetes CONFIGURE_DEPENDS importing/kubernetes/*.cpp)
+add_library(nines_import_kubernetes OBJECT ${kubernetes})
+target_link_libraries(nines_import_kubernetes PRIVATE nines_topologies nines_warm)
+nines_compile_in_units(nines_import_kubernetes 300)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS importing/*.cpp)
-add_library(nines_import STATIC ${sources})
+list(REMOVE_ITEM sources ${kubernetes})
+add_library(nines_import STATIC ${sources} $<TARGET_OBJECTS:nines_import_kubernetes>)
 target_link_libraries(nines_import PUBLIC nines_topologies PRIVATE nines_cold)
 nines_compile_in_units(nines_import 300)
 
 # Where a drawing has its parts: for the front end and for reports.
 file(GLOB sources CONFIGURE_DEPENDS layout/*.cpp)
 add_library(nines_layout STATIC ${sources})
-target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_quick)
+target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_warm)
 nines_compile_in_units(nines_layout 300)
+nines_link_first(nines_layout)
 
 # Edits of a topology's text.
 file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp editing/changes/*.cpp)
 add_library(nines_editing STATIC ${sources})
-target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
+target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_cold)
 nines_compile_in_units(nines_editing 300)
 
 install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)

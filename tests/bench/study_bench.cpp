@@ -1,5 +1,5 @@
 // Benchmarks of studies. Each checks one performance claim and exits with 1 if it does not hold.
-// Usage: nines_study_bench plan | luck | threads | store
+// Usage: nines_study_bench plan | variance | threads | store
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -175,7 +175,7 @@ int benchmark_design_selection(const std::string& folder) {
   return correct_count >= 90 && mean_runs <= 0.2 * equal_allocation_runs ? 0 : 1;
 }
 
-// ---- Variance reduction from common random numbers (subcommand `luck`) --------------------------
+// ---- Variance reduction from common random numbers (subcommand `variance`) ----------------------
 
 int benchmark_common_random_numbers() {
   int exit_code = 0;
@@ -285,10 +285,10 @@ int main(int argc, char** argv) try {
   const std::string command = argc > 1 ? argv[1] : "";
   if (command == "plan")
     return nines::benchmark_design_selection(nines::test::source_path("tests/bench"));
-  if (command == "luck") return nines::benchmark_common_random_numbers();
+  if (command == "variance") return nines::benchmark_common_random_numbers();
   if (command == "threads") return nines::benchmark_two_core_speedup();
   if (command == "store") return nines::benchmark_store_overhead();
-  std::fprintf(stderr, "usage: nines_study_bench plan | luck | threads | store\n");
+  std::fprintf(stderr, "usage: nines_study_bench plan | variance | threads | store\n");
   return 2;
 } catch (const std::exception& error) {
   std::fprintf(stderr, "nines_study_bench: %s\n", error.what());

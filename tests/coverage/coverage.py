@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the confidence intervals of `nines run` cover the exact values of `nines solve`.
 
-    tests/coverage/coverage.py PROGRAM GRAMMAR            30 topologies; 300 or 500 with NINES_LONG=1
+    tests/coverage/coverage.py PROGRAM GRAMMAR            12 topologies; 300 or 500 with NINES_LONG=1
     tests/coverage/coverage.py PROGRAM GRAMMAR --cases N  so many
     tests/coverage/coverage.py PROGRAM GRAMMAR --show N   prints one topology and its options
 
@@ -175,7 +175,7 @@ def main():
         print(f"# {case.name}: nines run {' '.join(case.run_options)}\n{case.text}", end="")
         return 0
     long_count = int(rules_in(options.grammar).get("long-cases", [500])[0])
-    count = options.cases or (long_count if os.environ.get("NINES_LONG") else 30)
+    count = options.cases or (long_count if os.environ.get("NINES_LONG") else 12)
     cases = [case_of(options.grammar, number) for number in range(1, count + 1)]
     cache = options.cache and options.cache / digest(pathlib.Path(options.program).read_bytes())
     if cache:

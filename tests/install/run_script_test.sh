@@ -7,15 +7,15 @@ trap 'rm -rf "$work"' EXIT
 cp -r "$1/scripts" "$work"
 cd "$work"
 mkdir -p bin build/run/studies
-for tool in awk bash cat dirname env grep mktemp nproc rm sed sleep tail; do
+for tool in awk bash cat cp dirname env grep ln mktemp nproc rm sed sleep tail; do
   ln -s "$(command -v $tool)" bin
 done
 stub() { printf '#!/bin/sh\n%s\n' "$2" >"$1"; chmod +x "$1"; }
 
-# expect EXIT-CODE WORDS
+# expect EXIT-CODE WORDS [OPTION]
 expect() {
   local status=0
-  PATH=$work/bin scripts/run.sh checkout >log 2>&1 || status=$?
+  PATH=$work/bin scripts/run.sh "${@:3}" checkout >log 2>&1 || status=$?
   if [ $status -ne "$1" ] || ! grep -qF "$2" log; then
     echo "expected exit code $1 and '$2', got $status: $(cat log)"
     exit 1
@@ -38,3 +38,16 @@ expect 0 'Installing'
 
 stub bin/apt-get 'exit 100'
 expect 0 'nines run checkout'
+
+# The GUI joins the same build. If it cannot, that build stays as it was.
+touch build/run/build.ninja
+echo before >build/run/CMakeCache.txt
+stub bin/cmake 'case "$*" in *GUI=ON*) echo changed >build/run/CMakeCache.txt; exit 1 ;; esac'
+expect 4 'Installing' --gui
+grep -qx before build/run/CMakeCache.txt
+expect 0 'nines run checkout'
+
+mkdir build/run/gui
+stub build/run/gui/nines-gui 'echo "nines-gui $*"'
+expect 0 'nines-gui checkout' --gui
+test -x build/gui/gui/nines-gui

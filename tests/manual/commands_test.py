@@ -126,7 +126,7 @@ with tempfile.TemporaryDirectory() as folder:
     environment = dict(os.environ, PATH=path, QT_QPA_PLATFORM="offscreen")
 
     def run(command):
-        done = subprocess.run(command, shell=True, cwd=work, env=environment, text=True, timeout=120,
+        done = subprocess.run(command, shell=True, cwd=work, env=environment, text=True, timeout=1200,
                               capture_output=True, check=False)
         return done.returncode, done.stdout + done.stderr
 

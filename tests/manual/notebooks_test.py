@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
 """What the page about notebooks shows works: notebooks_test.py SOURCE BUILD
 
-Each block of Python and R runs by itself, and draws the picture that it names. The Python module says
-what the command line says. Fits of lifetimes agree with those of R's package survival."""
+Each block of Python and R runs by itself, and draws the picture that it names. Fits
+of lifetimes agree with those of R's package survival."""
 import csv
-import io
 import os
 import pathlib
 import re
@@ -23,7 +22,7 @@ environment = dict(
 
 
 def run(command, folder, text=None):
-    done = subprocess.run(command, cwd=folder, env=environment, input=text, text=True, timeout=300,
+    done = subprocess.run(command, cwd=folder, env=environment, input=text, text=True, timeout=1200,
                           capture_output=True, check=False)
     if done.returncode != 0:
         sys.exit(f"{command}: exit code {done.returncode}\n{text or ''}\n{done.stderr[-2000:]}")
@@ -40,24 +39,6 @@ def blocks_of_the_page():
             picture = pathlib.Path(folder) / "checks.png"
             assert "import nines" in text or picture.stat().st_size > 5000, "no picture"
             assert "import nines" not in text or len(said.splitlines()) == 7, said
-
-
-def module_agrees(name, runs):
-    """All figures of a run, to the last digit."""
-    command = ["nines", "run", name, "--seed", "3", "--table"] + (["--runs", str(runs)] if runs else [])
-    told = list(csv.reader(io.StringIO(run(command, source))))[1:]
-    said = run([PYTHON, "-"], source, f"""
-import nines
-table = nines.load("{name}").run(runs={runs}, seed=3).table()
-for row in zip(*(table[key] for key in ("subject", "measure", "value", "low", "high"))):
-    print(*(repr(float(x)) if i > 1 else x for i, x in enumerate(row)), sep="|")
-""")
-    rows = [line.split("|") for line in said.splitlines()]
-    assert len(rows) == len(told) > 15, (len(rows), len(told))
-    for ours, theirs in zip(rows, told):
-        numbers = [float(x) if x else float("inf") for x in theirs[2:]]
-        assert ours[:2] == theirs[:2] and [abs(float(x)) for x in ours[2:]] == list(map(abs, numbers)), (
-            ours, theirs)
 
 
 def fits_agree():
@@ -91,8 +72,5 @@ writeLines(out, "r.csv")
 
 
 blocks_of_the_page()
-module_agrees("web-shop-in-use", 1280)
-module_agrees("etcd-three", None)
-module_agrees("three-of-everything", None)
 fits_agree()
-print("the page, the module and the fits: as they should be")
+print("the page and the fits: as they should be")

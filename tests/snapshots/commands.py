@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Holds what whole commands print to commands.txt, line by line: an imported topology, a fitted law, a plan,
-an export, the text of a result.
+"""Compares the output of whole commands with commands.txt, line by line: an imported topology, a fitted
+distribution, a plan, an export, the text of a result.
 
     tests/snapshots/commands.py PROGRAM            compares, and exits with 1 if something differs
     tests/snapshots/commands.py PROGRAM --record   records new commands and wording; --record-figures: figures too

@@ -30,6 +30,17 @@ def add_record_options(parser):
                         help="also record changed figures and exit codes")
 
 
+def add_part_option(parser):
+    parser.add_argument("--part", choices=["sample", "rest"],
+                        help="compare only the quick tests' sample, or only the other cases")
+
+
+def part_of(cases, part):
+    """Returns every seventh case for "sample", the others for "rest", and all for None."""
+    return [case for number, case in enumerate(cases)
+            if part is None or (number % 7 == 0) == (part == "sample")]
+
+
 def may_record(record, old, new):
     """Takes digests by case. Prints the cases whose figures keep `--record` from writing."""
     if not record:

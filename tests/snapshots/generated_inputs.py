@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Holds what the programs say of generated inputs to the digests in generated_inputs.txt: of changed topologies,
-configurations, tables, studies, command lines, and what people do in the window.
+"""Compares the output for generated inputs with the digests in generated_inputs.txt. The inputs are edited
+topologies, configurations, tables, studies, command lines and GUI sessions.
 
     tests/snapshots/generated_inputs.py PROGRAM [NAME…]           compares, and exits with 1 if something differs
     tests/snapshots/generated_inputs.py PROGRAM --record [NAME…]  records new wording; --record-figures: figures too
@@ -23,7 +23,7 @@ import tempfile
 
 import output_cache
 from commands import printed
-from digests import add_record_options, digest, may_record
+from digests import add_part_option, add_record_options, digest, may_record, part_of
 from grammar import Luck, Rules, rules_in, text_of
 from results import HERE, SOURCE, texts_of_topologies
 from yaml_edits import changed
@@ -114,10 +114,12 @@ def main() -> int:
     parser.add_argument("program")
     parser.add_argument("names", nargs="*")
     add_record_options(parser)
+    add_part_option(parser)
     parser.add_argument("--show", action="store_true")
     parser.add_argument("--against", metavar="OTHER")
     asked = parser.parse_intermixed_args()
     chosen = [case for case in cases() if not asked.names or case in asked.names or case.split("/")[0] in asked.names]
+    chosen = part_of(chosen, asked.part)
     with concurrent.futures.ProcessPoolExecutor(os.cpu_count()) as pool:
         def said_by(program: str) -> dict[str, str]:
             return dict(zip(chosen, pool.map(functools.partial(said_of, program), chosen, chunksize=4)))

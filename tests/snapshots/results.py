@@ -175,6 +175,7 @@ def main() -> int:
     parser.add_argument("program")
     parser.add_argument("topologies", nargs="*")
     digests.add_record_options(parser)
+    digests.add_part_option(parser)
     parser.add_argument("--against", metavar="OTHER")
     asked = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -201,6 +202,7 @@ def main() -> int:
         if unknown := set(asked.topologies) - names:
             sys.exit(f"no such topology: {', '.join(sorted(unknown))}")
         lines = {key: text for key, text in lines.items() if not asked.topologies or key.split(" | ")[0] in asked.topologies}
+        lines = dict(digests.part_of(lines.items(), asked.part))
         differ = 0
 
         def compare(key: str) -> str:
