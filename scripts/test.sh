@@ -10,7 +10,7 @@ all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands 
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
   search_steps default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
-  release)
+  messages release)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -148,7 +148,7 @@ long_part() {
     search_steps) optimised -R search.Steps ;;
     stores) optimised -L survival ;;
     intervals)
-      optimised -L long -E '_NOT_BUILT|^mutation|RareEventCoverage|UndersampledCoverage'
+      optimised -L long -E '_NOT_BUILT|^mutation|^snapshots|RareEventCoverage|UndersampledCoverage'
       optimised -R coverage.library_precision ;;
     rare_intervals_1) optimised -R "RareEventCoverage.*/($slow_examples)" ;;
     rare_intervals_2) optimised -R RareEventCoverage -E "/($slow_examples)" ;;
@@ -179,6 +179,7 @@ long_part() {
     threads)
       build tsan "blocks_tests study_tests" --preset tsan
       suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.*NumberOfThreads' ;;
+    messages) optimised -R snapshots.generated_inputs ;;
     mutations) optimised -R mutation.patches_apply ;;
     gcc)
       CXX=g++ build gcc nines --preset release -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF

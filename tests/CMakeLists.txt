@@ -95,6 +95,7 @@ if(NINES_GUI)  # some of its scripts drive the window
     --part rest)
   set_tests_properties(snapshots.generated_inputs snapshots.generated_inputs_rest
     PROPERTIES LABELS reference COST 300 PROCESSORS 2)
+  set_tests_properties(snapshots.generated_inputs_rest PROPERTIES LABELS long)
 endif()
 script_test(snapshots.failure_report snapshots/failure_report_test.py $<TARGET_FILE:nines>)
 script_test(mutation.patches_apply mutation/mutation_test.py --check)
