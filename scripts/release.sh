@@ -59,7 +59,7 @@ make_portable() {
 }
 
 make_debian() {
-  need run gui release
+  need run gui python release
   build debian all --preset release -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF
   quietly "packing" cpack --config build/debian/CPackConfig.cmake -B "$staging"
   mv "$staging"/*.deb "$dist"
