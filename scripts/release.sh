@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds a release into build/dist, with checksums: ./scripts/release.sh [portable|debian]
-#   portable  the archive and the wheel, for any x86-64 Linux; needs micromamba, mamba or conda
+#   portable  two archives, without and with the GUI, and the wheel, for any x86-64 Linux;
+#             needs micromamba, mamba or conda
 #   debian    packages for the Debian release of this machine
 # Without an argument it builds both. NINES_WHEEL_PYTHON sets the wheel's Python version.
 # shellcheck source=scripts/common.sh
@@ -12,7 +13,7 @@ trap 'rm -rf "$staging"' EXIT
 
 install_toolchain() {
   conda=$(command -v micromamba || command -v mamba || command -v conda) || {
-    echo "The archive and the wheel need micromamba, mamba or conda on the PATH." >&2
+    echo "The archives and the wheel need micromamba, mamba or conda on the PATH." >&2
     exit 4
   }
   local action=create
@@ -29,15 +30,21 @@ in_toolchain() {
 make_wheel() {
   in_toolchain "building the wheel" pip wheel . -v --no-deps --no-build-isolation -w "$staging" \
     -C build-dir="$portable" -C cmake.define.NINES_PORTABLE=ON -C cmake.define.NINES_MPI=ON \
-    -C cmake.define.NINES_WERROR=ON
+    -C cmake.define.NINES_GUI=ON -C cmake.define.NINES_WERROR=ON \
+    -C cmake.define.Iconv_IS_BUILT_IN=OFF # the toolchain's iconv.h hides that of glibc
   in_toolchain "adding libraries to the wheel" LD_LIBRARY_PATH="$toolchain/lib" \
     auditwheel repair --plat manylinux_2_28_x86_64 --only-plat -w "$dist" "$staging"/*.whl
 }
 
+# pack FOLDER
+pack() {
+  local name=${1##*/}
+  tar -czf "$dist/$name.tar.gz" -C "$staging" --owner=0 --group=0 --mode=a+rX --sort=name "$name"
+}
+
 # Continues the wheel's build, so that nines is compiled once.
-make_archive() {
-  local name=nines-$version-linux-x86_64
-  local root=$staging/$name
+make_archives() {
+  local root=$staging/nines-$version-linux-x86_64 gui_root=$staging/nines-gui-$version-linux-x86_64
   in_toolchain "building the program" cmake --build "$portable" --target nines_generated_files
   in_toolchain "installing" cmake --install "$portable" --prefix "$root" --component nines --strip
   "$toolchain/bin/patchelf" --force-rpath --set-rpath "\$ORIGIN/../lib/nines" "$root/bin/nines"
@@ -46,7 +53,13 @@ make_archive() {
     cp -L "$toolchain/lib/$library" "$root/lib/nines"
   done
   cp -r README.md LICENSE docs "$portable/THIRD-PARTY-LICENSES" "$root"
-  tar -czf "$dist/$name.tar.gz" -C "$staging" --owner=0 --group=0 --mode=a+rX --sort=name "$name"
+  pack "$root"
+
+  mv "$root" "$gui_root"
+  in_toolchain "building the GUI" cmake --build "$portable" --target nines-gui nines-figures
+  in_toolchain "installing" cmake --install "$portable" --prefix "$gui_root" --component gui --strip
+  quietly "adding Qt" "$toolchain/bin/python" -B scripts/bundle_gui.py "$gui_root"
+  pack "$gui_root"
 }
 
 make_portable() {
@@ -55,7 +68,7 @@ make_portable() {
   "$toolchain/bin/python" scripts/third_party_licences.py |
     tee "$portable/THIRD-PARTY-LICENSES" >"$dist/THIRD-PARTY-LICENSES"
   make_wheel
-  make_archive
+  make_archives
 }
 
 make_debian() {

@@ -5,12 +5,20 @@ from pathlib import Path
 
 PREFIX = Path(sys.prefix)
 PUBLIC_DOMAIN = "blessing"  # the SPDX name of SQLite's dedication, which has no licence file
+LICENSED_IN = {"libfreetype6": "freetype"}  # the licence files are in another package
 
 
 def linked_packages() -> list[str]:
     text = Path(__file__).with_name("release_packages.txt").read_text()
-    lines = text[text.index("# [linked]"):].splitlines()
+    lines = text[text.index("# [linked]"):text.index("# [gui]")].splitlines()
     return [line.split("=")[0] for line in lines if not line.startswith("#")]
+
+
+def packages_with(files: set[Path]) -> list[str]:
+    """Returns the packages that installed these files of the toolchain."""
+    records = [json.loads(path.read_text()) for path in (PREFIX / "conda-meta").glob("*.json")]
+    return [LICENSED_IN.get(record["name"], record["name"]) for record in records
+            if any(PREFIX.resolve() / path in files for path in record["files"])]
 
 
 def notice(name: str) -> str:

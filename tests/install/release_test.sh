@@ -1,17 +1,18 @@
 #!/usr/bin/env bash
-# Tries the archive and the wheel of scripts/release.sh in a bare Debian 13, as an ordinary user, and
-# compares their figures with those of PROGRAM: release_test.sh SOURCE PROGRAM. Needs root.
+# Tries the archives and the wheel of scripts/release.sh in a bare Debian 13, as an ordinary user, and
+# compares their figures with those of PROGRAM: release_test.sh SOURCE PROGRAM. Needs root. Leaves
+# pictures of the GUI in build/release_pictures.
 set -euo pipefail
 source=$1 program=$2 dist=$1/build/dist
 work=$(mktemp -d)
-trap 'rm -rf --one-file-system "$work"' EXIT
+trap 'jobs -p | xargs -r kill; rm -rf --one-file-system "$work"' EXIT
 fail() { echo "release_test: $*" >&2; exit 1; }
 version=$("$program" --version | cut -d' ' -f2)
 root=$work/root home=$work/root/home/user prefix="/home/user/any folder"
 
 # bare COMMAND…: runs it where the checkout and this system's libraries cannot be seen.
 bare() {
-  unshare --fork --pid --mount-proc="$root/proc" chroot --userspec=nobody:nogroup "$root" \
+  unshare --fork --kill-child --pid --mount-proc="$root/proc" chroot --userspec=nobody:nogroup "$root" \
     env -i -C /home/user HOME=/home/user PATH="$prefix/bin:/usr/bin" "$@"
 }
 
@@ -19,6 +20,16 @@ bare() {
 agrees() {
   bare nines "$@" >"$work/actual"
   (cd "$work" && "$program" "$@") | diff - "$work/actual" || fail "nines $* differs"
+}
+
+# eventually COMMAND…: repeats it until it succeeds.
+eventually() {
+  for _ in {1..100}; do
+    if "$@" >/dev/null; then return; fi
+    sleep 2
+  done
+  import -window root "$pictures/failure.png"
+  fail "$*: never succeeded; nines-gui said: $(cat "$work/gui.log")"
 }
 
 # refuses WORDS COMMAND…
@@ -53,6 +64,57 @@ diff <("$program" study export "$work/study.db" --table) <("$program" study expo
 agrees review shop.yaml
 refuses 'install the package graphviz' nines spof checkout --svg spof.svg
 refuses 'install Open MPI or MPICH' PMI_SIZE=2 nines study run how-many-web-servers
+
+echo "== the archive with the GUI"
+gui="/home/user/GUI 폴더" pictures=$source/build/release_pictures
+mkdir -p "$root$gui" "$pictures"
+tar -xzf "$dist/nines-gui-$version-linux-x86_64.tar.gz" -C "$root$gui" --strip-components=1
+for package in qt6-main qt6-charts font-ttf-noto-cjk libstdcxx sleef; do
+  grep -q "^==== $package " "$root$gui/THIRD-PARTY-LICENSES" || fail "no licence of $package"
+done
+newest=$(find "$root$gui" -type f \( -name '*.so*' -o -path '*/libexec/nines*' \) \
+  -exec objdump -p {} + | grep -oE 'GLIBC_[0-9.]+' | sort -V | tail -n 1)
+printf '%s\n' "$newest" GLIBC_2.28 | sort -V --check || fail "a symbol of the GUI needs $newest"
+bare LANG=C.UTF-8 "$gui/bin/nines" study report study.db -o report.html
+grep -q '<figure.*<svg' -z "$home/report.html" || fail "the report has no chart"
+
+Xvfb -displayfd 3 -screen 0 1366x768x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
+eventually test -s "$work/display"
+DISPLAY=:$(<"$work/display")
+export DISPLAY
+openbox --startup "touch $work/ready" & # a window that opens sooner may stay hidden
+eventually test -e "$work/ready"
+
+# shows PICTURE LANGUAGE WORDS: text recognition finds the words on the screen.
+shows() {
+  import -window root "$pictures/$1.png"
+  convert "$pictures/$1.png" -resize 200% png:- |
+    OMP_THREAD_LIMIT=1 tesseract - - -l "$2" --psm 11 2>/dev/null | tr -d ' ' | grep -F "${3// /}"
+}
+
+# open_window LOCALE FILE
+open_window() {
+  bare DISPLAY="$DISPLAY" LANG="$1" "$gui/bin/nines-gui" "$2" >"$work/gui.log" 2>&1 &
+  window_process=$!
+  eventually xdotool search --onlyvisible --name nines windowactivate --sync
+}
+
+close_window() {
+  xdotool key ctrl+q
+  wait "$window_process" || fail "nines-gui: $(cat "$work/gui.log")"
+  ! grep -iE 'font|xkb' "$work/gui.log" || fail "nines-gui lacks a file"
+}
+
+open_window C.UTF-8 "$gui/share/nines/studies/lessons/en/1-one-server.yaml"
+eventually shows lesson-en eng 'One server'
+close_window
+open_window ko_KR.UTF-8 "$gui/share/nines/studies/lessons/ko/1-one-server.yaml"
+eventually shows lesson-ko kor '서버'
+close_window
+open_window C.UTF-8 checkout
+xdotool key ctrl+r
+eventually shows results eng 'lb failure'
+close_window
 
 install_packages() {
   chroot "$root" apt-get install -y --no-install-recommends "$@" >"$work/log" 2>&1 ||
