@@ -117,7 +117,7 @@ AlertWatchedComponents scope_of(const TopologyAlert& alert, const Topology& topo
 
 /// True if a running member of `group` can be missing acknowledged writes.
 bool can_have_replication_lag(const TopologyGroup& group) {
-  return group.policy->uses_replication_streams ||
+  return (group.policy->uses_replication_streams && group.policy->has_active_standby_roles) ||
          (group.spec.replication && group.spec.replication->catch_up);
 }
 
