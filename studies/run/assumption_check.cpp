@@ -86,10 +86,12 @@ class TypicalRuns {
   }
   std::uint64_t runs() const { return campaign_.runs; }
 
-  /// Returns nullopt if the runs were stopped. The first call decides how many runs there are.
+  /// Returns nullopt if the runs were stopped. The first call decides how many runs there are, and
+  /// only its estimates have causes.
   std::optional<PairedEstimates> pair(const AssumptionSet& set) {
     const Estimates* const typical = estimates_with(set);
     const Estimates* const as_written = typical != nullptr ? estimates_with({}) : nullptr;
+    campaign_.measure_options.only_totals = true;
     if (as_written == nullptr) return std::nullopt;
     return PairedEstimates{*as_written, *typical};
   }
@@ -114,6 +116,8 @@ class TypicalRuns {
       most = std::max(most, growth_by_entry[a]);
       add_unique(idealisations, assumptions_[a].idealisation);
     }
+    // The least likely cause goes first, so that fewer sets need simulating.
+    sort_stably(idealisations, std::less<>(), [&](const Idealisation* i) { return largest[i]; });
     for (const Idealisation* const idealisation : idealisations) {
       AssumptionSet others = all;
       std::erase_if(others, [&](auto a) { return assumptions_[a].idealisation == idealisation; });
@@ -136,7 +140,9 @@ class TypicalRuns {
     if (estimates_.empty() && summary.runs > 0) campaign_.runs = summary.runs;
     campaign_.time_limit_s.reset();
     if (summary.runs != campaign_.runs) return nullptr;
-    return &(estimates_[set] = estimate(*system, campaign_, summary, EstimateDetail::with_causes));
+    const EstimateDetail detail =
+        campaign_.measure_options.only_totals ? EstimateDetail::means : EstimateDetail::with_causes;
+    return &(estimates_[set] = estimate(*system, campaign_, summary, detail));
   }
   HarmGrowth growth_with(const AssumptionSet& set, const AddHarm& add_harm) {
     HarmGrowth growth;
