@@ -488,6 +488,11 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
         return c.mode_count == 0 || model.is_independent_renewal(c);
       });
   if (warm_up.starts_in_equilibrium) return warm_up;
+  if (std::isinf(system.longest_mean_recovery_s)) {
+    throw std::invalid_argument(
+        "--steady-state: a restart, a repair or the wait before a repair is set to 'never', so "
+        "there is no steady state");
+  }
 
   const double longest_cycle_s = longest_failure_cycle_to_settle_s(model);
   if (longest_cycle_s > 0) find_end_of_transient(system, campaign, longest_cycle_s, warm_up);

@@ -21,8 +21,9 @@ namespace {
 constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
 // Where rare-event sampling does not apply, plain runs end here however wide their intervals are.
 constexpr double kMaxDefaultPlainCpu_s = 20.0;
-// A default run gives up rare-event sampling if its pilot alone takes this long.
+// A default run gives up rare-event sampling if its pilot, or one block, takes this long.
 constexpr double kMaxDefaultPilotCpu_s = 5.0;
+constexpr double kMaxDefaultBlockCpu_s = 10.0;
 // CPU time that the check for missed rare causes may always use.
 constexpr double kMinRareCauseCpuBudget_s = 1.0;
 constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
@@ -146,7 +147,12 @@ class CampaignRunner {
       run_rare_event_blocks(kMaxRuns,
                             [&] { return !should_continue_rare_cause_check(outcome_, budget_s); });
     }
-    return true;
+    if (!has_abandoned_block_) return true;
+    // The other blocks alone would understate the excursions that are costly to follow.
+    outcome_.rare_event_summary.reset();
+    outcome_.rare_event_blocks = 0;
+    outcome_.branch_plan.reset();
+    return false;
   }
 
  private:
@@ -222,7 +228,8 @@ class CampaignRunner {
       } else {
         run_plain_blocks(campaign_.runs - outcome_.summary.runs, should_switch);
       }
-    } while (next != NextSampler::none && outcome_.stop_reason == StopReason::precision);
+    } while (next != NextSampler::none && outcome_.stop_reason == StopReason::precision &&
+             !has_abandoned_block_);
     if (!campaign_.precision && !is_interrupted_or_timed_out())
       outcome_.stop_reason = plain_stop_reason;
   }
@@ -328,15 +335,23 @@ class CampaignRunner {
   }
 
   void run_rare_event_blocks(std::uint64_t runs, const std::function<bool()>& should_stop) {
-    const auto merge = [&](const BlockSummary& block, std::uint32_t) {
-      merge_branch_block(outcome_, static_cast<const RunsSummary&>(block));
-      report_rare_event_progress(static_cast<const RunsSummary&>(block));
+    const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
+      const auto& block = static_cast<const RunsSummary&>(summary);
+      has_abandoned_block_ = has_abandoned_block_ || block.runs == 0;
+      if (has_abandoned_block_) return;
+      merge_branch_block(outcome_, block);
+      report_rare_event_progress(block);
     };
+    const double max_cpu_s =
+        campaign_.sampling == Sampling::as_needed ? kMaxDefaultBlockCpu_s : kNever;
     outcome_.stop_reason =
         run_blocks(
             make_run_blocks_options(outcome_.rare_event_blocks * kRunsPerBlock, runs),
-            [&] { return make_branch_worker(system_, campaign_, outcome_.warm_up, branch_plan_); },
-            merge, [&](std::uint64_t) { return should_stop(); })
+            [&] {
+              return make_branch_worker(system_, campaign_, outcome_.warm_up, branch_plan_,
+                                        max_cpu_s);
+            },
+            merge, [&](std::uint64_t) { return has_abandoned_block_ || should_stop(); })
             .stop_reason;
   }
 
@@ -367,6 +382,7 @@ class CampaignRunner {
   std::shared_ptr<const BranchPlan> branch_plan_;
   Clock::time_point start_time_ = Clock::now();
   double max_pilot_cpu_s_ = kNever;
+  bool has_abandoned_block_ = false;
   std::optional<BackgroundTask<std::optional<std::shared_ptr<const BranchPlan>>>> planning_;
 };
 

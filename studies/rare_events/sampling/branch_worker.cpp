@@ -110,6 +110,8 @@ class RareEventBlockWorker final : public BlockWorker {
     return simulate_runs(first_run, count, branch_plan_->runs_per_block, cancelled);
   }
 
+  void set_max_cpu_us(double max_cpu_us) { max_cpu_us_ = max_cpu_us; }
+
   /// Like `simulate_block`, but simulates only the first `runs_per_block` runs of every block.
   SimulatedBlock simulate_runs(std::uint32_t first_run, std::uint32_t count,
                                std::uint32_t runs_per_block, const std::atomic<bool>& cancelled) {
@@ -117,20 +119,22 @@ class RareEventBlockWorker final : public BlockWorker {
     summary->services.resize(ledger_.impact_indexer.service_count);
     summary->groups.resize(ledger_.impact_indexer.group_count);
     excursion_budget_ = branch_plan_->excursion_budget;
-    const std::uint64_t cpu_before_ns = total_cpu_ns();
-    for (std::uint32_t i = 0; i < count; ++i) {
+    block_start_cpu_ns_ = total_cpu_ns();
+    for (std::uint32_t i = 0; i < count && !is_abandoned_; ++i) {
       if (i % kRunsPerBlock >= runs_per_block) continue;
-      if (!simulate_run(first_run + i, cancelled)) return {};
+      if (!simulate_run(first_run + i, cancelled)) break;
       summarizer_.end_run(first_run + i, summary.get());
       summary->total_simulated_s += campaign_.horizon_s;
     }
+    if (cancelled) return {};
+    if (is_abandoned_) return {std::make_unique<RunsSummary>(), count};
     for (std::size_t s = 0; s < branch_plan_->undiscovered_outage_share.size(); ++s) {
       summary->services[s].extra_measure_sums[kUndiscoveredOutageShareKey][0].add(
           branch_plan_->undiscovered_outage_share[s], 0.0);
     }
     summary->services.front().extra_measure_sums[kRunsToCoverAllSourcesKey][0].add(
         branch_plan_->allocation.runs_to_cover_all_sources, 0.0);
-    summary->event_count = (total_cpu_ns() - cpu_before_ns) / 1000;
+    summary->event_count = (total_cpu_ns() - block_start_cpu_ns_) / 1000;
     return {std::move(summary), count};
   }
 
@@ -200,6 +204,11 @@ class RareEventBlockWorker final : public BlockWorker {
   }
 
   bool is_cancelled() const { return is_abandoned_ || cancelled_->load(std::memory_order_relaxed); }
+
+  /// For steady state, where no horizon ends a branch or an excursion.
+  void abandon_if_too_slow() {
+    is_abandoned_ = ns_to_us(total_cpu_ns() - block_start_cpu_ns_) > max_cpu_us_;
+  }
 
   /// Simulates one unbiased run (trunk) and all branches split off it. Returns false if cancelled.
   bool simulate_run(std::uint32_t run_number, const std::atomic<bool>& cancelled) {
@@ -324,7 +333,7 @@ class RareEventBlockWorker final : public BlockWorker {
       trunk.seed = hash_mix(trunk.seed);
       simulate_period(trunk);
       end_excursion_period(trunk);
-      is_abandoned_ = ns_to_us(total_cpu_ns()) > max_cpu_us_;
+      abandon_if_too_slow();
       if (trunk.is_over()) return;
       trunk.attribution.begin_period(trunk.now_s(), trunk.now_s() + campaign_.horizon_s);
       weighted_runs += trunk.weight;
@@ -429,7 +438,7 @@ class RareEventBlockWorker final : public BlockWorker {
                   trunk.simulator.current_state().scheduled_events[*impairment_type].draw_index)
             : std::bit_cast<std::uint64_t>(now_s));
     const auto count = static_cast<std::uint64_t>(branches + to_uniform(seed));
-    for (std::uint64_t i = 1; i <= count; ++i) {
+    for (std::uint64_t i = 1; i <= count && !is_cancelled(); ++i) {
       const double survival = branch_survival_probability();
       if (!survives(survival, hash_mix(seed, i))) continue;
       const std::uint64_t cpu_before_ns = branch_cpu_ns();
@@ -461,7 +470,10 @@ class RareEventBlockWorker final : public BlockWorker {
     ++branch_count_;
     const double cpu_us = ns_to_us(branch_cpu_ns() - cpu_before_ns);
     record_impacts(branch_attribution_.own_impacts());
-    if (campaign_.steady_state) record_long_branch();
+    if (campaign_.steady_state) {
+      record_long_branch();
+      abandon_if_too_slow();
+    }
     for (const BranchImpact& impact : branch_attribution_.own_impacts()) {
       if (depth_ > 0) add_branch_impact(impact, trunks_[depth_].branch_impacts);
     }
@@ -491,7 +503,8 @@ class RareEventBlockWorker final : public BlockWorker {
   std::size_t depth_ = 0;                        ///< index of the trunk that is being simulated
   std::deque<ExcursionStart> excursion_starts_;  ///< by the depth of the branch's trunk
   const std::atomic<bool>* cancelled_ = nullptr;
-  double max_cpu_us_ = kNever;
+  double max_cpu_us_ = kNever;  ///< of a block or a pilot phase
+  std::uint64_t block_start_cpu_ns_ = 0;
   bool is_abandoned_ = false;
   std::uint64_t excursion_period_count_ = 0;
   std::uint64_t branch_seed_ = 0;
@@ -523,8 +536,11 @@ std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const
 
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up,
-                                                std::shared_ptr<const BranchPlan> plan) {
-  return std::make_unique<RareEventBlockWorker>(system, campaign, warm_up, std::move(plan));
+                                                std::shared_ptr<const BranchPlan> plan,
+                                                double max_block_cpu_s) {
+  auto worker = std::make_unique<RareEventBlockWorker>(system, campaign, warm_up, std::move(plan));
+  worker->set_max_cpu_us(1e6 * max_block_cpu_s);
+  return worker;
 }
 
 }  // namespace nines

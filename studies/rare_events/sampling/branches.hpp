@@ -89,9 +89,11 @@ std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const
 
 /// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of
 /// a slow model holds fewer than `kRunsPerBlock` runs. `system` and `campaign` must outlive the
-/// worker.
+/// worker. In steady state, a block that takes longer than `max_block_cpu_s` holds no runs, and nor
+/// do the later blocks of that worker.
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up,
-                                                std::shared_ptr<const BranchPlan> plan);
+                                                std::shared_ptr<const BranchPlan> plan,
+                                                double max_block_cpu_s = kNever);
 
 }  // namespace nines

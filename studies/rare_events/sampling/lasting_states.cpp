@@ -219,6 +219,9 @@ UsualStates find_usual_states(const System& system, const RareEventSourceList& s
   DowntimeAndLossLedger ledger(system, sources, &rules, campaign.measure_options);
   ledger.usual_states = &usual;
   ledger.share_failure_set = [&](std::uint32_t a, std::uint32_t b) { return sets.share_set(a, b); };
+  ledger.contains_known_failure_set = [&](std::size_t impact_index, const CutSet& elements) {
+    return sets.is_superset_of_known_set(impact_index, elements);
+  };
   // The excursions of the first pass can hide frequent deviations that begin within them.
   for (int pass = 0; pass < 2; ++pass)
     raise_usual_counts(ledger, campaign, warm_up, cancelled, usual);

@@ -86,6 +86,75 @@ services: {s: {from: users, through: c}}
   EXPECT_NEAR(downtime_s("run", yaml) / 86400.0, 1.82, 0.1);
 }
 
+/// The search for lasting states meets an outage during a surge.
+TEST(DefaultRun, CombinesSurgesWithLastingStates) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  a-[1..2]:
+    kind: node
+    failures: {f: {mttf: 100h, mttr: 2h, effect: hang},
+               g: {mttf: 150h, time_to_repair: 30min, effect: errors, renews: false}}
+    capacity: 40/s
+    runs_on: {hosts: [w-3, w-1], evicted_after: weibull(shape=1.5 mean=300h), cpu: 1}
+  w-[1..3]: {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}}
+groups:
+  a: {policy: quorum, members: a-*, election: {raft: {timeout: 1s}}, failover_to: {never: a-2}}
+services:
+  s: {from: users, through: a, workload: {writes: 20/s, reads: 60/s}, writes: a,
+      profile: {day: {hours: 08:00-20:00, load: 250 %}}}
+  t: {from: users, through: a, workload: {reads: 5/s}, serves_at_least: 50 %,
+      profile: {day: {hours: 08:00-20:00, load: 250 %}},
+      surges: {x: {when: {every: 30h}, load: 150 %,
+                   lasts: hours(mon-fri@08:00-18:00=15min else=1h)}}}
+maintenance:
+  release: {of: a, when: {every: 5d}, takes: 20min,
+            bad: {share: 30 %, noticed: 20min, rollback: 5min}}
+)";
+  EXPECT_NEAR(downtime_s("run", yaml) / downtime_s("run", yaml, "--no-rare-events --runs 64"), 1.0,
+              0.05);
+}
+
+/// The crew never catches up, so some excursions last for centuries.
+TEST(DefaultRun, FallsBackOnPlainRunsIfExcursionsDoNotEnd) {
+  const CommandResult result = run_on_topology("run --steady-state", R"(components:
+  users: {kind: client}
+  a-[1..4]:
+    kind: node
+    failures: {f: {mttr: 2h, availability: 90 %, effect: hang, repair: {crew: ops, priority: 2}},
+               urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}}}
+    capacity: 40/s
+groups: {a: {policy: quorum, members: a-*, depends_on: mains, ride_through: exponential(mean=9h)}}
+services:
+  s: {from: users, through: a, workload: {writes: 20/s, reads: 60/s},
+      profile: {day: {hours: 08:00-20:00, load: 150 %}}}
+maintenance: {spot: {of: a, when: {every: 5d}, takes: 20min, members: 1, deadline: {notice: 2min}}}
+crews: {ops: {discipline: priority, diagnosis: 1h}}
+domains: {mains: {failures: {cut: {mttf: 100h, mttr: 1h}}}}
+alerts: {down: {watches: a-*, calls: ops, lookback: 15min}}
+)");
+  EXPECT_EQ(result.exit_code, 0);
+  EXPECT_NE(result.stdout_text.find("simulated years, with"), std::string::npos)
+      << result.stdout_text;
+}
+
+TEST(DefaultRun, RefusesTheSteadyStateOfARecoveryThatNeverEnds) {
+  constexpr const char* kYaml = R"(components:
+  users: {{kind: client}}
+  a: {{kind: node, restart: {},
+      failures: {{f: {{mttf: 60h, mttr: 6h, repair_starts: {{or_after: {}}}}},
+                 g: {{mttf: 60h, mttr: 6h, repair: {{crew: ops}}}}}}}}
+crews: {{ops: {{response: {}}}}}
+groups: {{g: {{policy: active_active, members: a}}}}
+services: {{s: {{from: users, through: g}}}}
+)";
+  for (const std::string& yaml :
+       {fmt::format(kYaml, "never", "1h", "1h"), fmt::format(kYaml, "1h", "never", "1h"),
+        fmt::format(kYaml, "1h", "1h", "never")}) {
+    const CommandResult result = run_on_topology("run --steady-state", yaml);
+    EXPECT_NE(result.stderr_text.find("no steady state"), std::string::npos) << result.stderr_text;
+  }
+}
+
 TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
   const CommandResult result = run_on_topology("run", R"(components:
   users: {kind: client}
