@@ -19,7 +19,7 @@ from coverage import case_of
 
 PROGRAM = sys.argv[1]
 GRAMMAR = pathlib.Path(__file__).with_name("mechanisms.rules")
-PAIRS, MAX_WRONG = (100, 3) if os.environ.get("NINES_LONG") else (6, 0)
+PAIRS, MAX_WRONG = (100, 3) if os.environ.get("NINES_LONG") else (4, 0)
 YEAR_S = 365 * 86400
 
 

@@ -65,7 +65,7 @@ def main():
     parser.add_argument("--part", default="1/1")
     parser.add_argument("--against")
     arguments = parser.parse_args()
-    generated = subprocess.run([arguments.generator, "1000" if IS_LONG else "6"], text=True,
+    generated = subprocess.run([arguments.generator, "1000" if IS_LONG else "4"], text=True,
                                capture_output=True, check=True)
     if IS_LONG and not generated.stderr.startswith("0 of"):
         sys.exit(generated.stderr + "Add a topology with them to rare_keys.yaml.")

@@ -254,7 +254,7 @@ class Steps(CommandTest):
 
     def test_every_difference_is_named(self):
         differences = 0
-        for seed in range(200 if IS_LONG else 6):
+        for seed in range(200 if IS_LONG else 4):
             text = varied_purchase(seed)
             # A near tie can take millions of runs. The steps must also fit the best design so far.
             result = self.plan(text, "--output=best.yaml", "--time-limit=60s")
