@@ -77,6 +77,10 @@ class Jittered final : public Distribution {
   /// integrals would cancel, uses the midpoint instead.
   double survival(double t) const override {
     if (jitter_s_ < 1e-7 * t) return base_->survival(t - 0.5 * jitter_s_);
+    if (std::isinf(base_->mean())) {  // so are the tail integrals
+      const auto base_survival = [&](double u) { return t > u ? base_->survival(t - u) : 1.0; };
+      return integrate_piecewise(base_survival, jitter_s_) / jitter_s_;
+    }
     return std::clamp((base_tail_integral(t - jitter_s_) - base_tail_integral(t)) / jitter_s_, 0.0,
                       1.0);
   }
@@ -85,6 +89,7 @@ class Jittered final : public Distribution {
     if (std::isfinite(guess_s) && std::fabs(survival(guess_s) - q) < 1e-12 * std::min(q, 1.0 - q))
       return guess_s;
     const double low = base_->inverse_survival(q);
+    if (std::isinf(low)) return low;
     return find_root_of_decreasing([&](double t) { return survival(t) - q; }, low, low + jitter_s_);
   }
   double tail_integral(double t) const override {

@@ -558,7 +558,7 @@ DetectionConfig detection_of(const GroupSpec& group, std::size_t member_count) {
   } else if (method == DetectionMethod::dns) {
     const DistributionPtr update_delay = *spec.dns->after;
     const double ttl_s = *spec.dns->ttl_s;
-    set_delays_for_all_symptoms(update_delay->cv() > 0
+    set_delays_for_all_symptoms(update_delay->cv() > 0 || std::isinf(update_delay->mean())
                                     ? with_jitter(update_delay, ttl_s)
                                     : uniform(update_delay->mean(), update_delay->mean() + ttl_s),
                                 uniform(0.0, ttl_s), detection);

@@ -155,6 +155,23 @@ services: {{s: {{from: users, through: g}}}}
   }
 }
 
+/// Each server is down 1 % of the time, and gets half of the requests until its record is removed.
+TEST(DefaultRun, KeepsSendingRequestsIfTheDnsRecordNeverChanges) {
+  const auto failed_share = [](const std::string& after) {
+    const nlohmann::json services = services_in_result("run",
+                                                       R"(components:
+  users: {kind: client}
+  a-[1..2]: {kind: node, failures: {f: {mttf: 990h, mttr: 10h}}}
+services: {s: {from: users, through: g, workload: {reads: 10/s}}}
+groups: {g: {policy: active_active, members: a-*, detection: {dns: {ttl: 1s, after: )" +
+                                                           after + "}}}}\n",
+                                                       "--runs 640 --no-rare-events");
+    return 1.0 - services["s"]["request_availability"]["value"].get<double>();
+  };
+  EXPECT_NEAR(failed_share("never"), 0.01, 0.0005);
+  EXPECT_NEAR(failed_share("mixture(50%=1s 50%=never)"), 0.005, 0.0004);
+}
+
 TEST(DefaultRun, WritesOnAMasterThatStaysAwayAreLost) {
   const CommandResult result = run_on_topology("run", R"(components:
   users: {kind: client}
