@@ -77,7 +77,7 @@ class Jittered final : public Distribution {
   /// integrals would cancel, uses the midpoint instead.
   double survival(double t) const override {
     if (jitter_s_ < 1e-7 * t) return base_->survival(t - 0.5 * jitter_s_);
-    if (std::isinf(base_->mean())) {  // so are the tail integrals
+    if (std::isinf(base_->mean())) {  // the tail integrals would be infinite too
       const auto base_survival = [&](double u) { return t > u ? base_->survival(t - u) : 1.0; };
       return integrate_piecewise(base_survival, jitter_s_) / jitter_s_;
     }
