@@ -36,7 +36,8 @@ BEYOND_A_SCHEMA = {
     "placement-and-votes", "placement-of-a-leader", "placement-without-shards", "voters-and-a-witness",
     "voters-of-two-shards", "voters-without-heartbeats", "voters-without-shards",
     # Alerts and crews: who watches what, who is called, what people do.
-    "alert-calls-nobody", "alert-down-with-what-it-watches", "alert-lag-of-a-queue", "alert-latency-without-load", "alert-times",
+    "alert-calls-nobody", "alert-down-with-what-it-watches", "alert-lag-of-a-queue",
+    "alert-lag-of-several-primaries", "alert-latency-without-load", "alert-times",
     "alert-two-rules", "alert-utilisation-of-a-member", "alert-watches-itself", "crew-called-at-random",
     "failure-by-a-crew", "repair-needs-itself-in-a-range", "mistakes-by-a-crew", "notices-without-alerts", "repair-by-two-crews",
     "work-of-an-unknown-crew",
