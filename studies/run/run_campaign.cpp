@@ -21,7 +21,8 @@ namespace {
 constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
 // Where rare-event sampling does not apply, plain runs end here however wide their intervals are.
 constexpr double kMaxDefaultPlainCpu_s = 20.0;
-// In steady state, a default run gives up rare-event sampling if its pilot or a block is this slow.
+// In steady state, a default run and the check for rare causes give up rare-event sampling if its
+// pilot or a block is this slow.
 constexpr double kMaxDefaultPilotCpu_s = 5.0;
 constexpr double kMaxDefaultBlockCpu_s = 10.0;
 // CPU time that the check for missed rare causes may always use.
@@ -90,7 +91,8 @@ class CampaignRunner {
         campaign_(campaign),
         topology_(topology),
         progress_(progress),
-        outcome_(outcome) {}
+        outcome_(outcome),
+        max_pilot_cpu_s_(samples_rare_events(campaign.sampling) ? kNever : kMaxDefaultPilotCpu_s) {}
 
   void run(const SingleFailureSource& single_failures) {
     outcome_.warm_up = check_campaign_and_find_warm_up(system_, campaign_);
@@ -342,8 +344,9 @@ class CampaignRunner {
       merge_branch_block(outcome_, block);
       report_rare_event_progress(block);
     };
-    const double max_cpu_s =
-        campaign_.sampling == Sampling::as_needed ? kMaxDefaultBlockCpu_s : kNever;
+    const bool may_give_up =
+        campaign_.sampling == Sampling::as_needed || !samples_rare_events(campaign_.sampling);
+    const double max_cpu_s = may_give_up ? kMaxDefaultBlockCpu_s : kNever;
     outcome_.stop_reason =
         run_blocks(
             make_run_blocks_options(outcome_.rare_event_blocks * kRunsPerBlock, runs),
@@ -381,7 +384,7 @@ class CampaignRunner {
   CampaignOutcome& outcome_;
   std::shared_ptr<const BranchPlan> branch_plan_;
   Clock::time_point start_time_ = Clock::now();
-  double max_pilot_cpu_s_ = kNever;
+  double max_pilot_cpu_s_;
   bool has_abandoned_block_ = false;
   std::optional<BackgroundTask<std::optional<std::shared_ptr<const BranchPlan>>>> planning_;
 };

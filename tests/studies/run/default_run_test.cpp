@@ -129,12 +129,12 @@ services:
       profile: {day: {hours: 08:00-20:00, load: 150 %}}}
 maintenance: {spot: {of: a, when: {every: 5d}, takes: 20min, members: 1, deadline: {notice: 2min}}}
 crews: {ops: {discipline: priority, diagnosis: 1h}}
-domains: {mains: {failures: {cut: {mttf: 100h, mttr: 1h}}}}
+domains: {mains: {failures: {cut: {mttf: 100h, mttr: 1h}, fire: {mttf: 300y, mttr: 200d}}}}
 alerts: {down: {watches: a-*, calls: ops, lookback: 15min}}
 )");
   EXPECT_EQ(result.exit_code, 0);
-  EXPECT_NE(result.stdout_text.find("simulated years, with"), std::string::npos)
-      << result.stdout_text;
+  for (const char* text : {"simulated years, with", "too few samples of mains fire"})
+    EXPECT_NE(result.stdout_text.find(text), std::string::npos) << result.stdout_text;
 }
 
 TEST(DefaultRun, RefusesTheSteadyStateOfARecoveryThatNeverEnds) {
