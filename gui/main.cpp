@@ -77,6 +77,12 @@ int run_main_window(int& argc, char** argv, QStringList files) {
     std::fprintf(stderr, "nines-gui: %s\n", error.what());
     return kBadInputExitCode;
   }
+  // Qt would abort, and advise reinstalling.
+  if (qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
+      qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM") && qgetenv("XDG_SESSION_TYPE") != "wayland") {
+    std::fputs("nines-gui: there is no display; start it on a desktop, or over `ssh -X`\n", stderr);
+    return kUsageExitCode;
+  }
   QApplication app(argc, argv);
   QApplication::setOrganizationName("nines");
   QApplication::setApplicationName("nines-gui");

@@ -43,6 +43,7 @@ export FONTCONFIG_FILE="$root/lib/nines/fonts/fonts.conf"
 export XKB_CONFIG_ROOT="${XKB_CONFIG_ROOT:-$root/lib/nines/xkb}"
 export XLOCALEDIR="${XLOCALEDIR:-$root/lib/nines/locale}"
 export QT_NO_SYNTHESIZED_BOLD=1 # Qt would embolden the bold of a variable font again
+case ${QT_QPA_PLATFORM:-} in wayland*) unset QT_QPA_PLATFORM ;; esac # only X11 is bundled
 exec "$root/libexec/PROGRAM" "$@"
 """
 

@@ -1,6 +1,6 @@
 # Shared by the scripts: installs what is missing, and shows how far long work is.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+cd -P "$(dirname "${BASH_SOURCE[0]}")/.." # CMake would rebuild under each name of the folder
 
 # packages SECTION…: the names in those sections of packages.txt; a|b where a release has another.
 packages() {
@@ -111,6 +111,16 @@ static_assert(__clang_major__ >= 14);
 END
 }
 
+# forget_stale_build: CMake keeps the folder and the compiler of its first run. So build/run starts
+# anew if the clone was moved, if CXX names another compiler, or if older scripts configured it.
+forget_stale_build() {
+  local stamp=build/run/configured_for
+  [ -f build/run/build.ninja ] || return 0
+  grep -qsxF "folder $PWD" $stamp && { [ -z "${CXX:-}" ] || grep -qxF "CXX $CXX" $stamp; } && return
+  echo "build/run was made in another folder or with other tools; configuring it anew" >&2
+  rm -rf build/run/{CMakeCache.txt,CMakeFiles,build.ninja}
+}
+
 # configure_shared CMAKE-ARGUMENT…: configures build/run, which run.sh and test.sh share. They only
 # ever switch parts on, and no part changes how another is compiled. Sets `errors` if it fails.
 configure_shared() {
@@ -120,8 +130,13 @@ configure_shared() {
     errors=$(cmake -B build/run "$@" 2>&1 >/dev/null) && return
     cp -p $cache.before $cache # what worked must still build, though Qt is missing
   else
-    errors=$(prefer_clang; cmake -B build/run -G Ninja -DCMAKE_BUILD_TYPE=Release -DNINES_GUI=OFF \
-      -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF "$@" 2>&1 >/dev/null) && return
+    mkdir -p build/run
+    errors=$(
+      prefer_clang
+      printf '%s\n' "folder $PWD" "CXX ${CXX:-}" >build/run/configured_for
+      cmake -B build/run -G Ninja -DCMAKE_BUILD_TYPE=Release -DNINES_GUI=OFF -DNINES_TESTS=OFF \
+        -DNINES_BENCHMARKS=OFF "$@" 2>&1 >/dev/null
+    ) && return
     rm -rf $cache build/run/CMakeFiles # the next try may have another compiler
   fi
   return 1

@@ -3,13 +3,14 @@
 # With --gui first it builds and opens the front end: ./scripts/run.sh --gui [FILE]
 # Installs packages only if the system, or the active conda environment, lacks a dependency.
 where=$PWD
-source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/common.sh"
 program=studies/nines sections=(run) options=()
 if [ "${1:-}" = --gui ]; then
   shift
   program=gui/nines-gui sections=(run gui) options=(-DNINES_GUI=ON)
 fi
 
+forget_stale_build
 if [ ! -f build/run/build.ninja ] || [ ! -f "build/run/$program" ]; then
   if ! configure_shared "${options[@]}"; then
     command -v apt-get >/dev/null || give_up "$errors"
@@ -21,7 +22,8 @@ fi
 build run "${program#*/}"
 here=$PWD
 if [ "$program" = gui/nines-gui ]; then
-  [ -e build/gui ] || ln -s run build/gui # for scripts that install the GUI from there
+  # For scripts that install the GUI from there. A folder would hold the build of an older release.
+  [ -L build/gui ] || { rm -rf build/gui && ln -s run build/gui; }
   cd "$where"
   exec "$here/build/run/$program" "$@"
 fi

@@ -27,8 +27,17 @@ esac
 for part in "${parts[@]}"; do [[ " ${all_parts[*]} " == *" $part "* ]] || usage; done
 sections=(run gui python test) options=(-DNINES_GUI=ON -DNINES_TESTS=ON)
 if [ $# -gt 0 ]; then sections+=(release full) options+=(-DNINES_BENCHMARKS=ON); fi
-need "${sections[@]}"
-configure_shared "${options[@]}" || give_up "$errors"
+if [[ $PWD == *[[:space:]\"\'\$\&\(\)\;]* ]]; then
+  echo "The tests pass '$PWD' to a shell; move the clone to a path without spaces or quotes." >&2
+  exit 2
+fi
+if command -v apt-get >/dev/null && { [ "$(id -u)" -eq 0 ] || command -v sudo >/dev/null; }; then
+  need "${sections[@]}"
+else
+  echo "Cannot install packages here. The tests use those of scripts/packages.txt." >&2
+fi
+forget_stale_build
+configure_shared "${options[@]}" || { echo "$errors" >&2 && exit 4; }
 export CTEST_OUTPUT_ON_FAILURE=1
 # Sanitizers end the program at the first finding, so that it cannot be overlooked.
 export ASAN_OPTIONS=detect_leaks=1 UBSAN_OPTIONS=print_stacktrace=1

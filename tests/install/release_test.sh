@@ -92,9 +92,9 @@ shows() {
     OMP_THREAD_LIMIT=1 tesseract - - -l "$2" --psm 11 2>/dev/null | tr -d ' ' | grep -F "${3// /}"
 }
 
-# open_window LOCALE FILE
+# open_window LOCALE FILE [VARIABLE=VALUE…]
 open_window() {
-  bare DISPLAY="$DISPLAY" LANG="$1" "$gui/bin/nines-gui" "$2" >"$work/gui.log" 2>&1 &
+  bare DISPLAY="$DISPLAY" LANG="$1" "${@:3}" "$gui/bin/nines-gui" "$2" >"$work/gui.log" 2>&1 &
   window_process=$!
   eventually xdotool search --onlyvisible --name nines windowactivate --sync
 }
@@ -111,10 +111,12 @@ close_window
 open_window ko_KR.UTF-8 "$gui/share/nines/studies/lessons/ko/1-one-server.yaml"
 eventually shows lesson-ko kor '서버'
 close_window
-open_window C.UTF-8 checkout
+open_window C.UTF-8 checkout QT_QPA_PLATFORM=wayland
 xdotool key ctrl+r
 eventually shows results eng 'lb failure'
 close_window
+bare "$gui/bin/nines-gui" 2>"$work/gui.log" || true
+grep -q 'no display' "$work/gui.log" || fail "without a display: $(cat "$work/gui.log")"
 
 install_packages() {
   chroot "$root" apt-get install -y --no-install-recommends "$@" >"$work/log" 2>&1 ||

@@ -7,7 +7,7 @@ trap 'rm -rf "$work"' EXIT
 cp -r "$1/scripts" "$work"
 cd "$work"
 mkdir -p bin build/run/studies
-for tool in awk bash cat cp dirname env grep ln mktemp nproc rm sed sleep tail; do
+for tool in awk bash cat cp dirname env grep ln mkdir mktemp nproc readlink rm sed sleep tail; do
   ln -s "$(command -v $tool)" bin
 done
 stub() { printf '#!/bin/sh\n%s\n' "$2" >"$1"; chmod +x "$1"; }
@@ -47,7 +47,23 @@ expect 4 'Installing' --gui
 grep -qx before build/run/CMakeCache.txt
 expect 0 'nines run checkout'
 
-mkdir build/run/gui
+mkdir build/run/gui build/gui
 stub build/run/gui/nines-gui 'echo "nines-gui $*"'
 expect 0 'nines-gui checkout' --gui
 test -x build/gui/gui/nines-gui
+
+# Links lead to the same build. Another compiler, or another folder, starts it anew.
+stub bin/cmake ': >build/run/build.ninja'
+ln -s . alias
+ln -s alias/scripts/run.sh link
+PATH=$work/bin ./link checkout >log 2>&1
+test "$(cat log)" = 'nines run checkout'
+CXX=other expect 0 anew
+CXX=other expect 0 'nines run checkout'
+test "$(cat log)" = 'nines run checkout'
+mkdir 'new place'
+mv scripts build 'new place'
+cd 'new place'
+expect 0 anew
+if scripts/test.sh 2>log; then exit 1; fi
+grep -q 'without spaces' log
