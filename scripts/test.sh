@@ -9,7 +9,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
-  search_steps default_runs_{1..6} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
+  search_steps default_runs_{1..10} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
   messages release)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
@@ -169,7 +169,7 @@ long_part() {
     default_runs_*)
       build_optimised
       one tests/models/generated/default_run_test.py build/run/studies/nines \
-        build/run/tests/nines_generate --part "${1##*_}/6" ;;
+        build/run/tests/nines_generate --part "${1##*_}/10" ;;
     install) optimised -L install ;;
     real_servers)
       need servers

@@ -21,8 +21,8 @@ namespace {
 constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
 // Where rare-event sampling does not apply, plain runs end here however wide their intervals are.
 constexpr double kMaxDefaultPlainCpu_s = 20.0;
-// In steady state, a default run and the check for rare causes give up rare-event sampling if its
-// pilot or a block is this slow.
+// A default run and the check for rare causes give up rare-event sampling if its pilot or a block
+// is this slow.
 constexpr double kMaxDefaultPilotCpu_s = 5.0;
 constexpr double kMaxDefaultBlockCpu_s = 10.0;
 // CPU time that the check for missed rare causes may always use.

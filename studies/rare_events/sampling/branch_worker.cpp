@@ -205,9 +205,11 @@ class RareEventBlockWorker final : public BlockWorker {
 
   bool is_cancelled() const { return is_abandoned_ || cancelled_->load(std::memory_order_relaxed); }
 
-  /// For steady state, where no horizon ends a branch or an excursion.
   void abandon_if_too_slow() {
-    is_abandoned_ = ns_to_us(total_cpu_ns() - block_start_cpu_ns_) > max_cpu_us_;
+    // A horizon ends every branch and excursion, so waiting is more likely to pay.
+    constexpr double kFactorWithHorizon = 4.0;
+    is_abandoned_ = ns_to_us(total_cpu_ns() - block_start_cpu_ns_) >
+                    max_cpu_us_ * (campaign_.steady_state ? 1.0 : kFactorWithHorizon);
   }
 
   /// Simulates one unbiased run (trunk) and all branches split off it. Returns false if cancelled.
@@ -470,10 +472,8 @@ class RareEventBlockWorker final : public BlockWorker {
     ++branch_count_;
     const double cpu_us = ns_to_us(branch_cpu_ns() - cpu_before_ns);
     record_impacts(branch_attribution_.own_impacts());
-    if (campaign_.steady_state) {
-      record_long_branch();
-      abandon_if_too_slow();
-    }
+    if (campaign_.steady_state) record_long_branch();
+    abandon_if_too_slow();
     for (const BranchImpact& impact : branch_attribution_.own_impacts()) {
       if (depth_ > 0) add_branch_impact(impact, trunks_[depth_].branch_impacts);
     }

@@ -30,7 +30,7 @@ inline constexpr std::uint32_t kMaxPilotRuns = 1'000;  ///< for each phase of th
 struct PilotPhase {
   std::uint32_t first_run = 0;
   double cpu_budget_us = 0.0;  ///< no run begins after this
-  double max_cpu_us = kNever;  ///< a steady-state run that takes longer is abandoned
+  double max_cpu_us = kNever;  ///< see `plan_branches_within`
 };
 
 /// Simulates pilot runs for `allocator`. Adds the failure sets and excursions that occur to `plan`.

@@ -66,7 +66,8 @@ bool can_sample_rare_events(const System& system, const Campaign& campaign);
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
                                                 const std::atomic<bool>& cancelled);
-/// Like `plan_branches`, but returns nullopt once a steady-state pilot has used `max_cpu_s`.
+/// Like `plan_branches`, but returns nullopt once the pilot has used `max_cpu_s` in steady state,
+/// or a few times as much with a horizon.
 std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
     double max_cpu_s, const System& system, const Campaign& campaign, const WarmUp& warm_up,
     const Topology* topology, const std::atomic<bool>& cancelled);
@@ -89,7 +90,7 @@ std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const
 
 /// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of
 /// a slow model holds fewer than `kRunsPerBlock` runs. `system` and `campaign` must outlive the
-/// worker. In steady state, a block that takes longer than `max_block_cpu_s` holds no runs, and nor
+/// worker. A block that exceeds `max_block_cpu_s`, counted as for the pilot, holds no runs, and nor
 /// do the later blocks of that worker.
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up,

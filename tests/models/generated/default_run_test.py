@@ -16,7 +16,7 @@ import subprocess
 import sys
 
 IS_LONG = "NINES_LONG" in os.environ
-TIME_LIMIT_S = 300
+TIME_LIMIT_S = 1200  # only ends a hang: the slowest topologies take five minutes
 REFUSED = (2, 3)
 
 
