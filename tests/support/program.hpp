@@ -1,6 +1,7 @@
 // Test helpers that run the `nines` program and capture its output, exit code and time to stop.
 #pragma once
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -47,20 +48,27 @@ inline std::filesystem::path write_temp_file(const std::string& name, const std:
   return path;
 }
 
-/// Runs nines, then the shell `kill_commands` ($p: its pid). Returns {seconds to exit, exit code}.
+/// Runs nines for `delay_s` of CPU time, then the shell `kill_commands` ($p: its pid). Returns
+/// {seconds to exit, exit code}. On a busy machine, the seconds count only nines' share of a core.
 inline std::pair<double, int> measure_exit_after_signal(
     const std::string& arguments, const std::string& kill_commands,
     const std::string& stdout_path = "/dev/null", double delay_s = 0.5) {
-  const std::string script = nines_executable_path() + " " + arguments + " >" + stdout_path +
-                             " 2>/dev/null & p=$!; sleep " + std::to_string(delay_s) +
-                             "; b=$(date +%s%N); " + kill_commands +
-                             " wait $p; c=$?; e=$(date +%s%N); echo $(((e - b) / 1000000)) $c";
+  // Fields 14 and 15 are the user and system time, in hundredths of a second: proc(5).
+  const std::string wait_for_cpu_time =
+      "while read -ra stat </proc/$p/stat && ((stat[13] + stat[14] < " +
+      std::to_string(static_cast<int>(100 * delay_s)) + ")); do sleep 0.05; done; ";
+  const std::string script = "a=$(date +%s%3N); " + nines_executable_path() + " " + arguments +
+                             " >" + stdout_path + " 2>/dev/null & p=$!; " + wait_for_cpu_time +
+                             "b=$(date +%s%3N); " + kill_commands +
+                             " wait $p; c=$?; e=$(date +%s%3N); echo $((b - a)) $((e - b)) $c";
   std::FILE* pipe = popen(("bash -c '" + script + "'").c_str(), "r");
-  int elapsed_ms = 0;
+  int before_signal_ms = 0;
+  int after_signal_ms = 0;
   int exit_code = -1;
-  EXPECT_EQ(std::fscanf(pipe, "%d %d", &elapsed_ms, &exit_code), 2);
+  EXPECT_EQ(std::fscanf(pipe, "%d %d %d", &before_signal_ms, &after_signal_ms, &exit_code), 3);
   pclose(pipe);
-  return {1e-3 * elapsed_ms, exit_code};
+  const double core_share = std::min(1.0, 1e3 * delay_s / before_signal_ms);
+  return {1e-3 * after_signal_ms * core_share, exit_code};
 }
 
 }  // namespace nines::test

@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::json;
 
-/// Runs a command, sends it SIGINT after `after_s`, and returns the JSON that it wrote.
+/// Runs a command, sends it SIGINT after `after_s` of CPU time, and returns the JSON that it wrote.
 Json json_after_interrupt(const std::string& arguments, double after_s) {
   const fs::path out = write_temp_file("stopped.json", "");
   const auto [seconds, code] =

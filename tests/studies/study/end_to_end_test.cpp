@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <future>
 #include <map>
 #include <random>
 #include <string>
@@ -255,30 +256,45 @@ TEST(Study, LosesNothingWhenKilledAtRandomTimes) {
               kills_with_progress, finished_studies);
 }
 
+/// Runs a study on three ranks, and kills `rank` once the store holds some blocks. Returns false if
+/// the study ended first.
+bool run_and_kill_rank(const std::string& store, int rank) {
+  constexpr std::uintmax_t kBytesOfSomeBlocks = 500'000;
+  const std::string pid_prefix = store + ".pid";
+  std::future<ProcessResult> job = std::async(std::launch::async, [&] {
+    return run_process({"mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "3", "sh", "-c",
+                        R"(echo $$ >"$0$OMPI_COMM_WORLD_RANK"; exec "$@")", pid_prefix, kNinesPath,
+                        "study", "run", (kTestFileDir / "kill.yaml").string(), "--store", store,
+                        "--quiet"});
+  });
+  while (job.wait_for(std::chrono::milliseconds(1)) != std::future_status::ready) {
+    std::error_code error;
+    if (fs::file_size(store + "-wal", error) < kBytesOfSomeBlocks || error) continue;
+    kill(std::stoi(file_contents(pid_prefix + std::to_string(rank))), SIGKILL);
+    return job.get().exit_code != 0;  // MPI aborts the whole job when any rank dies
+  }
+  const ProcessResult result = job.get();
+  EXPECT_EQ(result.exit_code, 0) << result.output;
+  return false;
+}
+
 TEST(Study, ResumesAfterAnMpiRankIsKilled) {
   if (!is_installed("mpirun")) GTEST_SKIP() << "there is no mpirun";
-  const TempDir folder;
-  const std::string store = folder / "x.db";
-  // MPI aborts the whole job when any rank dies. The killed rank may be rank 0.
-  int kills = 0;
-  for (int i = 0; i < quick_or_long(3, 6); ++i) {
-    const std::string subcommand =
-        fs::exists(store)
-            ? "resume '" + store + "'"
-            : "run '" + (kTestFileDir / "kill.yaml").string() + "' --store '" + store + "'";
-    // MPI start-up time depends on the machine, so wait for the store to exist before the kill.
-    const std::string wait_for_store =
-        "for i in $(seq 200); do [ -e '" + store + "' ] && break; sleep 0.1; done";
-    const std::string script = fmt::format(
-        "mpirun --allow-run-as-root --oversubscribe -n 3 '{}' study {} --quiet & {}; sleep 0.6; "
-        "pgrep -f '{}' | sort -n | tail -n {} | head -n 1 | xargs -r kill -9; wait $!",
-        kNinesPath, subcommand, wait_for_store, store, 1 + i % 3);
-    const ProcessResult result = run_process({"sh", "-c", script});
-    kills += result.exit_code != 0 ? 1 : 0;
+  for (const int rank : {0, 1, 2}) {
+    SCOPED_TRACE(rank);
+    const TempDir folder;
+    std::string store;
+    int attempts = 0;
+    do {
+      ASSERT_LT(++attempts, 10) << "the study always ended before the kill";
+      store = folder / fmt::format("{}.db", attempts);
+    } while (!run_and_kill_rank(store, rank));
+    const ProcessResult resumed =
+        run_process({"mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "3", kNinesPath,
+                     "study", "resume", store, "--quiet"});
+    ASSERT_EQ(resumed.exit_code, 0) << resumed.output;
+    EXPECT_EQ(export_store(store), reference_exports("kill.yaml").json);
   }
-  EXPECT_GE(kills, 1);
-  ASSERT_EQ(run_process({kNinesPath, "study", "resume", store, "--quiet"}).exit_code, 0);
-  EXPECT_EQ(export_store(store), reference_exports("kill.yaml").json);
 }
 
 /// Retries the study with a growing size limit until it finishes, then checks its results.
