@@ -122,11 +122,13 @@ if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   # With huge pages for its heap (glibc 2.35), a compiler takes about a tenth less time.
   set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
   # The compiler cache, where it is installed. What it keeps serves every clone: paths count from
-  # the root of the source, or of the project that takes nines as a library. In depend mode, a miss
-  # does not run the preprocessor twice.
-  find_program(CCACHE ccache)
+  # the root of the source, or of the project that takes nines as a library. Its depend mode
+  # would miss in another folder, because unity files hold absolute paths.
+  if(NOT DEFINED CCACHE)  # finding it later would compile everything again
+    find_program(CCACHE ccache)
+  endif()
   if(CCACHE)
     list(APPEND CMAKE_CXX_COMPILER_LAUNCHER
-      CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1 ${CCACHE})
+      CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE})
   endif()
 endif()
