@@ -19,7 +19,8 @@ constexpr double kWarningSafetyFactor = 3.0;
 }  // namespace
 
 const char* name_of(SamplingWarning::Reason reason) {
-  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement", "cut_short"};
+  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement", "cut_short",
+                              "not_checked"};
   return kNames.at(static_cast<std::size_t>(reason));
 }
 
@@ -55,8 +56,9 @@ std::optional<double> runs_per_outage(const ServiceEstimates& s) {
 double undersampling_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value) {
   double margin = 0.0;
   for (const SamplingWarning& warning : warnings) {
-    // Unless the reason is `undersampled`, the upper limit already includes the missed impact.
-    const bool is_in_limit = warning.reason != SamplingWarning::Reason::undersampled;
+    // For the other reasons, the upper limit already includes the missed impact.
+    const bool is_in_limit = warning.reason != SamplingWarning::Reason::undersampled &&
+                             warning.reason != SamplingWarning::Reason::not_checked;
     const double share = warning.cause_share_of_estimate;
     const double missed_impact = warning.impact_per_upper_limit
                                      ? *warning.impact_per_upper_limit * value.high

@@ -48,6 +48,8 @@ struct SamplingWarning {
     disagreement,  ///< plain runs and rare-event sampling disagree; the interval spans both
     cut_short,     ///< a lasting state outlived its branch; the upper limit includes its further
                    ///< impact
+    /// The check of plain runs was too slow; the cause's worst case exceeds the upper limit.
+    not_checked,
   };
   std::vector<Cause> causes;  ///< one cause, or overlapping failures
   double mean_time_between_occurrences_s = 0.0;

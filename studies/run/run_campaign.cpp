@@ -411,7 +411,11 @@ void warn_of_rare_causes(const Topology& topology, const System& system, const C
   if (!should_check_for_rare_causes(system, campaign, outcome)) return;
   CampaignOutcome checked = outcome;
   add_rare_event_sampling(system, campaign, &topology, checked);
-  if (checked.rare_event_summary) warn_of_undersampled_causes(system, campaign, checked, estimates);
+  if (checked.rare_event_summary) {
+    warn_of_undersampled_causes(system, campaign, checked, estimates);
+  } else if (!checked.branch_plan && checked.stop_reason != StopReason::interrupt) {
+    warn_of_unchecked_causes(system, campaign, std::move(checked), estimates);
+  }
 }
 
 }  // namespace nines

@@ -425,6 +425,24 @@ void warn_of_undersampled_causes(const System& system, const Campaign& campaign,
   }
 }
 
+void warn_of_unchecked_causes(const System& system, const Campaign& campaign,
+                              CampaignOutcome outcome, Estimates& plain) {
+  outcome.needs_rare_cause_check = true;
+  const Estimates widened = estimate(system, campaign, outcome, EstimateDetail::means);
+  const auto copy_warnings = [](const auto& from, auto& to) {
+    for (SamplingWarning warning : from.warnings) {
+      warning.reason = SamplingWarning::Reason::not_checked;
+      if (std::ranges::count(to.warnings, warning.causes, &SamplingWarning::causes) == 0)
+        to.warnings.push_back(std::move(warning));
+    }
+  };
+  for (std::size_t s = 0; s < plain.services.size(); ++s)
+    copy_warnings(widened.services[s], plain.services[s]);
+  for (std::size_t g = 0; g < plain.groups.size(); ++g) {
+    if (plain.groups[g].losses) copy_warnings(*widened.groups[g].losses, *plain.groups[g].losses);
+  }
+}
+
 Estimates estimate(const System& system, const Campaign& campaign, const CampaignOutcome& outcome,
                    EstimateDetail detail) {
   std::optional<PlainAndRareEventEstimates> separate;

@@ -575,6 +575,9 @@ std::string sampling_warnings_text(const std::vector<SamplingWarning>& warnings,
           "too few samples of {}, which occurs once in {} and causes about {} % of the {}", name,
           format_duration(warning.mean_time_between_occurrences_s),
           format_whole_percent(std::min(1.0, warning.cause_share_of_estimate)), metric);
+    } else if (warning.reason == SamplingWarning::Reason::not_checked) {
+      text = fmt::format("the check for rare causes was too slow; {} may be missing from the {}",
+                         name, metric);
     } else if (warning.reason == SamplingWarning::Reason::cut_short) {
       text = fmt::format(
           "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "

@@ -31,6 +31,10 @@ std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) 
     return i18n("too few samples of {}; the confidence interval of the {} was widened for it",
                 cause, measure_name);
   }
+  if (warning.reason == SamplingWarning::Reason::not_checked) {
+    return i18n("the check for rare causes was too slow; {} may be missing from the {}", cause,
+                measure_name);
+  }
   if (warning.reason == SamplingWarning::Reason::cut_short) {
     return i18n(
         "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "
