@@ -82,6 +82,22 @@ TEST(RareFailureCauses, TriggerAWarningIfOnlyPlainRunsAreUsed) {
   EXPECT_EQ(key_of(service.warnings.front().causes.front()), "n/hang");
 }
 
+TEST(RareFailureCauses, TriggerAWarningIfTheirCheckIsGivenUp) {
+  const auto system = compile(topology_from_yaml(server_yaml(kFireMode)));
+  Campaign campaign;
+  campaign.runs = 640;
+  const CampaignOutcome outcome = run_campaign(*system, campaign);
+  Estimates estimates = estimate(*system, campaign, outcome);
+  const ServiceEstimates& service = estimates.services.front();
+  const double plain_limit = service.unavailability.high;
+  warn_of_unchecked_causes(*system, campaign, outcome, estimates);
+  EXPECT_EQ(service.unavailability.high, plain_limit);
+  ASSERT_EQ(service.warnings.size(), 1U);
+  EXPECT_EQ(service.warnings.front().reason, SamplingWarning::Reason::not_checked);
+  EXPECT_EQ(key_of(service.warnings.front().causes.front()), "n/fire");
+  EXPECT_GT(undersampling_margin(service, service.unavailability), kFireUnavailability);
+}
+
 /// A `sum(...)` has no exact CDF, so its failure cannot be forced.
 TEST(RareFailureCauses, WidenTheUpperBoundIfTheyCannotBeForced) {
   const CampaignResult result = simulate_yaml(server_yaml(

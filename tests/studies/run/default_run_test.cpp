@@ -115,7 +115,8 @@ maintenance:
 }
 
 /// The crew never catches up, so some excursions last for centuries.
-constexpr const char* kOverloadedCrewYaml = R"(components:
+TEST(DefaultRun, FallsBackOnPlainRunsIfExcursionsDoNotEnd) {
+  const CommandResult result = run_on_topology("run --steady-state", R"(components:
   users: {kind: client}
   a-[1..4]:
     kind: node
@@ -130,21 +131,10 @@ maintenance: {spot: {of: a, when: {every: 5d}, takes: 20min, members: 1, deadlin
 crews: {ops: {discipline: priority, diagnosis: 1h}}
 domains: {mains: {failures: {cut: {mttf: 100h, mttr: 1h}, fire: {mttf: 300y, mttr: 200d}}}}
 alerts: {down: {watches: a-*, calls: ops, lookback: 15min}}
-)";
-
-TEST(DefaultRun, FallsBackOnPlainRunsIfExcursionsDoNotEnd) {
-  const CommandResult result = run_on_topology("run --steady-state", kOverloadedCrewYaml);
+)");
   EXPECT_EQ(result.exit_code, 0);
   for (const char* text : {"simulated years, with", "too few samples of mains fire"})
     EXPECT_NE(result.stdout_text.find(text), std::string::npos) << result.stdout_text;
-}
-
-TEST(FixedRuns, WarnIfTheCheckForRareCausesIsTooSlow) {
-  const CommandResult result =
-      run_on_topology("run --steady-state --runs 256 --details", kOverloadedCrewYaml);
-  EXPECT_EQ(result.exit_code, 0);
-  EXPECT_NE(result.stdout_text.find("the check for rare causes was too slow"), std::string::npos)
-      << result.stdout_text;
 }
 
 TEST(DefaultRun, RefusesTheSteadyStateOfARecoveryThatNeverEnds) {
