@@ -503,14 +503,16 @@ TEST(Purchase, FactorLevelCanAddANewComponent) {
 }
 
 TEST(Purchase, ReportNamesAlternativesByTheFactorsThatDiffer) {
-  const std::string text =
-      report_as_text(analyse(R"(factors:
+  const std::string without_growth =
+      std::regex_replace(cluster_yaml("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""),
+                         std::regex("growth: 2 %, "), "");
+  const std::string text = report_as_text(analyse(R"(factors:
   hosts: {count: "host-[1..9]", values: [1, 8]}
   repairs: {path: "components.host-[1..9].failures.dead.mttr", values: [12h]}
   price: {path: "components.host-[1..9].cost.buy", values: [1000 USD]}
 plan: {runs_at_most: 1280}
 )",
-                             cluster_yaml("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", "")));
+                                                  without_growth));
   EXPECT_TRUE(has_text(text, "The same with 1 host: too little capacity even with no failures."));
 }
 
