@@ -85,19 +85,6 @@ struct WorstRuns {
   std::vector<double> totals;  ///< of exactly the runs that exceed `threshold`
 };
 
-/// Events that cause about equally much downtime or loss.
-struct ImpactClass {
-  double events_per_run = 0.0;
-  double size = 0.0;
-};
-
-/// What a service's failures and cut sets would cost, largest first; see predicted_impacts.hpp.
-struct PredictedImpacts {
-  std::vector<ImpactClass> downtime;
-  std::vector<ImpactClass> failed_requests;  ///< in seconds of an outage that fails as many
-  double longest_recovery_s = 0.0;           ///< from a single failure, without its repair
-};
-
 struct CampaignOutcome {
   RunsSummary summary;
   std::vector<WorstRuns> worst_runs = {};         ///< by impact index; see `merge_plain_block`
@@ -108,8 +95,6 @@ struct CampaignOutcome {
   /// If set, `estimate` raises the upper confidence limits by the worst-case downtime or loss of
   /// each rare cause that rare-event sampling has not covered.
   bool needs_rare_cause_check = false;
-  /// By service. If not empty, these take the place of rare-event sampling in that check.
-  std::vector<PredictedImpacts> predicted_impacts = {};
   StopReason stop_reason = StopReason::run_limit;
   WarmUp warm_up;
 };

@@ -46,15 +46,6 @@ DowntimePhase current_wait_reason(const CompiledService& service, const StateVie
   return found;
 }
 
-double share_of_failing_requests(const CompiledService& service, const Simulator& run) {
-  if (!run.value(service.available)) return 1.0;
-  if (!service.has_load) return 0.0;
-  const double offered_per_s = run.numeric_output(service.metrics_source, service.metrics_offset);
-  const double served_per_s = run.numeric_output(
-      service.metrics_source, service.metrics_offset + ServiceStateMetrics::kServedRateOffset);
-  return offered_per_s > served_per_s ? 1.0 - served_per_s / offered_per_s : 0.0;
-}
-
 bool has_unplaced_component(const CompiledService& service, const StateView& state) {
   return std::ranges::any_of(
       *service.hosted_or_scaled_components, [&](const CompiledComponent* component) {
@@ -191,9 +182,6 @@ bool FailureInjectionTrial::undo_by_repair(const std::vector<FailureModeId>& mod
 void FailureInjectionTrial::add_downtime(double until_s) {
   const double step_s = until_s - run_with_failure_.current_state().now_s;
   for (std::size_t s = 0; step_s > 0 && s < services_.size(); ++s) {
-    outcomes_[s].recovery_s += step_s;
-    outcomes_[s].failed_request_s +=
-        step_s * share_of_failing_requests(*services_[s], run_with_failure_);
     if (run_with_failure_.value(services_[s]->available)) {
       outcomes_[s].ridden_through_s += step_s;
       continue;
@@ -228,7 +216,6 @@ void FailureInjectionTrial::classify_outcome(const CompiledService& service,
     outcome.is_overloaded =
         !service.failed_requests_count_against_slo && serves_some(run_with_failure_);
   }
-  outcome.lasting_failed_share = share_of_failing_requests(service, run_with_failure_);
   if (outcome.ridden_through_s > 0 &&
       !(outcome.stays_down && has_any_reserve_run_out(model_, run_with_failure_)))
     outcome.ridden_through_s = 0.0;

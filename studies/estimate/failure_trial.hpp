@@ -21,9 +21,6 @@ struct FailureTrialOutcome {
       false;  ///< the service stays down and an evicted component has no host
   /// If the service stays down after a reserve ran out: for how long it stayed up before.
   double ridden_through_s = 0.0;
-  double recovery_s = 0.0;            ///< until no mechanism has anything left to do
-  double failed_request_s = 0.0;      ///< the share of requests that fail, integrated until then
-  double lasting_failed_share = 0.0;  ///< the share of requests that fail from then on
 };
 
 /// Returns time 0 (the start of a week) and the time of peak load of each service with a profile.

@@ -105,14 +105,8 @@ class WorstSingleFailureCollector {
     }
   }
 
-  void add_impact(const std::string& mode_name, const FailureTrialOutcome& outcome) {
-    if (outcome.failed_request_s == 0 && outcome.lasting_failed_share == 0) return;
-    impacts_.push_back({mode_name, outcome.recovery_s, outcome.downtime_s, outcome.stays_down,
-                        outcome.failed_request_s, outcome.lasting_failed_share});
-  }
-
   SingleFailureEffects sorted_results() const {
-    SingleFailureEffects all{{}, {}, impacts_};
+    SingleFailureEffects all;
     for (const auto& [name, spof] : spofs_) all.spofs.push_back(spof);
     for (const auto& [key, outage] : self_recovering_outages_) {
       if (!spofs_.contains(outage.component_name)) all.self_recovering_outages.push_back(outage);
@@ -125,7 +119,6 @@ class WorstSingleFailureCollector {
   }
 
  private:
-  std::vector<SingleFailureImpact> impacts_;
   std::map<std::string, SimulatedSpof> spofs_;
   std::map<std::pair<std::string, SelfRecoveringOutage::EndedBy>, SelfRecoveringOutage>
       self_recovering_outages_;
@@ -179,8 +172,6 @@ std::vector<SingleFailureEffects> simulate_single_failures(const LazilyCompiledT
         const std::string mode = failures.size() > 1 ? name.substr(name.rfind('/') + 1) : "";
         for (std::uint64_t attempt = 0; attempt <= kRandomDelayAttempts; ++attempt) {
           std::vector<FailureTrialOutcome> outcomes = trial.fail_permanently(modes, attempt);
-          for (std::size_t s = 0; attempt == 0 && s < collectors.size(); ++s)
-            collectors[s].add_impact(name, outcomes[s]);
           if (attempt == 0 && !lacks_failure_data(topology.components[element.component]))
             apply_quick_repair(trial, *system.model, modes, outcomes);
           for (std::size_t s = 0; s < collectors.size(); ++s) {

@@ -24,21 +24,10 @@ struct SelfRecoveringOutage {
 };
 const char* name_of(SelfRecoveringOutage::EndedBy ended_by);
 
-/// What one failure mode does to a service if it is never repaired; see `FailureTrialOutcome`.
-struct SingleFailureImpact {
-  std::string mode_name;  ///< as in `FailureMode::name`
-  double recovery_s = 0.0;
-  double downtime_s = 0.0;
-  bool stays_down = false;
-  double failed_request_s = 0.0;
-  double lasting_failed_share = 0.0;
-};
-
 struct SingleFailureEffects {
   std::vector<SimulatedSpof> spofs;  ///< sorted by name
   std::vector<SelfRecoveringOutage>
       self_recovering_outages;  ///< longest first; one for each component and way of ending
-  std::vector<SingleFailureImpact> impacts = {};  ///< one for each trial that fails requests
 };
 
 /// Returns one entry for each service of the topology. Failures are injected with the initial

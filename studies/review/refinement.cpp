@@ -30,8 +30,7 @@ double growth_until_precise(const Estimate& figure, double original_s) {
 /// Returns how many runs both variants should have after the next round.
 double runs_after_next_round(const VariantRuns& runs, VariantPair pair, RefinementGoal goal) {
   const auto paired = static_cast<double>(std::min(runs.runs(pair.before), runs.runs(pair.after)));
-  const bool is_large = runs.needs_few_runs(pair.before) && runs.needs_few_runs(pair.after);
-  double growth = is_large ? 0.0 : kMinRunsOfPreciseVariant / paired;
+  double growth = kMinRunsOfPreciseVariant / paired;
   for (std::size_t entry = 0; entry < runs.entry_names().size(); ++entry) {
     const auto require = [&](const Estimate& figure) {
       const double original_s = runs.failed_s(VariantRuns::kOriginal, entry).value;

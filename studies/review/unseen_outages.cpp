@@ -4,9 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "studies/rare_events/estimates/cross_check.hpp"
-#include "studies/rare_events/estimates/predicted_impacts.hpp"
-
 namespace nines {
 namespace {
 
@@ -15,11 +12,7 @@ constexpr double kMinEventsOfSeenFault = 8.0;
 
 }  // namespace
 
-UnseenOutageBound::UnseenOutageBound(const LazilyCompiledTopology& topology,
-                                     const Campaign& campaign) {
-  const System& system = topology.system();
-  if (can_predict_impacts(topology, system, campaign))
-    predicted_ = predict_impacts(topology, system, campaign, simulate_single_failures(topology));
+UnseenOutageBound::UnseenOutageBound(const System& system, const Campaign& campaign) {
   std::map<double, double> rate_per_s_by_duration;
   const RareEventSourceList sources(system);
   for (const RareEventSource& source : sources.all()) {
@@ -41,13 +34,6 @@ UnseenOutageBound::UnseenOutageBound(const LazilyCompiledTopology& topology,
 }
 
 double UnseenOutageBound::per_run_s(std::uint64_t runs, double confidence) const {
-  double predicted_s = 0.0;
-  for (const PredictedImpacts& service : predicted_) {
-    const UndersampledDowntimeOrLoss missed =
-        measure_undersampled_impact(service.failed_requests, runs);
-    predicted_s = std::max(predicted_s, missed.unsampled_amount_per_run);
-  }
-  if (is_predicted()) return predicted_s;
   std::vector<UnsampledSourceWorstCase> causes = overlaps_;
   for (const UnsampledSourceWorstCase& fault : faults_) {
     if (fault.events_per_run * static_cast<double>(runs) < kMinEventsOfSeenFault)

@@ -1,7 +1,6 @@
 // Bounds the outages that are too rare for the runs of a review: those from rare faults, such as
 // the loss of a region, and from any two faults at once. It assumes the worst case, in which each
-// of them fails all requests for as long as it lasts. For a large model it uses the tighter bound
-// of predicted_impacts.hpp, if that applies.
+// of them fails all requests for as long as it lasts.
 #pragma once
 
 #include <cstdint>
@@ -15,15 +14,12 @@ namespace nines {
 class UnseenOutageBound {
  public:
   UnseenOutageBound() = default;
-  UnseenOutageBound(const LazilyCompiledTopology& topology, const Campaign& campaign);
-
-  bool is_predicted() const { return !predicted_.empty(); }
+  UnseenOutageBound(const System& system, const Campaign& campaign);
 
   /// Returns how many seconds such outages can add to the mean of a run, given `runs` runs.
   double per_run_s(std::uint64_t runs, double confidence) const;
 
  private:
-  std::vector<PredictedImpacts> predicted_;  ///< by service
   std::vector<UnsampledSourceWorstCase> faults_;
   std::vector<UnsampledSourceWorstCase> overlaps_;
 };

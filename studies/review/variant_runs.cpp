@@ -73,7 +73,7 @@ void VariantRuns::load_variant(Variant& variant) const {
   }
   const System& system = loaded.topology->system();
   variant.warm_up = check_campaign_and_find_warm_up(system, campaign_);
-  variant.unseen_outages = UnseenOutageBound(*loaded.topology, campaign_);
+  variant.unseen_outages = UnseenOutageBound(system, campaign_);
   variant.summary.services.resize(system.services.size());
   variant.summary.groups.resize(system.groups.size());
   variant.topology = loaded.topology;

@@ -44,8 +44,6 @@ class VariantRuns {
   /// Returns why the variant is invalid, or an empty string.
   const std::string& error(VariantId id) const { return variants_[id].error; }
   const LazilyCompiledTopology& topology(VariantId id) const { return *variants_[id].topology; }
-  /// True if the variant is so large that a few runs and `UnseenOutageBound` cover all its causes.
-  bool needs_few_runs(VariantId id) const { return variants_[id].unseen_outages.is_predicted(); }
   std::uint64_t runs(VariantId id) const { return variants_[id].summary.runs; }
   /// True if the variant has enough runs for the two estimates below.
   bool is_measured(VariantId id) const { return runs(id) >= 2; }

@@ -233,7 +233,7 @@ std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate obj
 }
 
 Campaign paired_campaign(Campaign campaign, std::uint64_t plain_runs) {
-  // The pair should take no longer than the few runs of a large model did.
+  // The pair should take no longer than the few runs of a flapping model did.
   const std::uint64_t affordable_runs =
       campaign.sampling == Sampling::as_needed ? (plain_runs + 1) / 2 : plain_runs;
   campaign.runs =

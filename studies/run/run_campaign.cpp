@@ -9,7 +9,6 @@
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
-#include "studies/rare_events/estimates/predicted_impacts.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/background_task.hpp"
@@ -94,16 +93,12 @@ class CampaignRunner {
         outcome_(outcome),
         max_pilot_cpu_s_(samples_rare_events(campaign.sampling) ? kNever : kMaxDefaultPilotCpu_s) {}
 
-  void run(const SingleFailureSource& single_failures) {
+  void run() {
     outcome_.warm_up = check_campaign_and_find_warm_up(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
     outcome_.needs_rare_cause_check =
         samples_rare_events(campaign_.sampling) && campaign_.rare_event_blocks == 0;
-    if (single_failures && campaign_.sampling == Sampling::as_needed &&
-        campaign_.runs >= kRunsPerBlock && can_predict_impacts(*topology_, system_, campaign_) &&
-        run_large_model(single_failures))
-      return;
     if (campaign_.sampling == Sampling::as_needed && campaign_.runs >= kRunsPerBlock &&
         has_flapping_runs(system_, campaign_))
       return run_few_plain_runs();
@@ -178,42 +173,10 @@ class CampaignRunner {
     return !is_cancelled;
   }
 
-  /// Simulates up to one block, and bounds its rare causes instead of sampling them. Returns false
-  /// if that is not precise enough.
-  bool run_large_model(const SingleFailureSource& single_failures) {
-    const auto run_up_to = [&](std::uint64_t runs) {
-      if (runs > outcome_.summary.runs)
-        run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
-      return !is_interrupted_or_timed_out();
-    };
-    if (!run_up_to(kMinRunsOfLargeModel)) return true;
-    const std::vector<SingleFailureEffects>& trials = single_failures();
-    std::vector<PredictedImpacts> predicted;
-    if (!trials.empty()) predicted = predict_impacts(*topology_, system_, campaign_, trials);
-    for (std::uint64_t runs = affordable_runs_of_large_model(system_, campaign_, outcome_.summary);
-         !predicted.empty() && runs <= kRunsPerBlock; runs *= 2) {
-      if (!run_up_to(runs)) return true;
-      CampaignOutcome bounded = outcome_;
-      bounded.needs_rare_cause_check = false;
-      bounded.predicted_impacts = predicted;
-      bounded.stop_reason = StopReason::precision;
-      for (std::size_t s = 0; s < predicted.size(); ++s)
-        bounded.summary.services[s].assumed_unobserved_outage_s = predicted[s].longest_recovery_s;
-      if (!is_summary_precise(estimate(system_, campaign_, bounded, EstimateDetail::means)))
-        continue;
-      outcome_ = std::move(bounded);
-      return true;
-    }
-    return !run_up_to(kRunsPerBlock);
-  }
-
   void run_few_plain_runs() {
-    run_plain_blocks(kMinRunsOfLargeModel, [] { return false; });
+    run_plain_blocks(kMinFlappingRuns, [] { return false; });
     if (is_interrupted_or_timed_out()) return;
-    Campaign without_objectives = campaign_;  // they would ask for a whole block
-    without_objectives.measure_options.objectives = {};
-    const std::uint64_t runs =
-        affordable_runs_of_large_model(system_, without_objectives, outcome_.summary);
+    const std::uint64_t runs = affordable_flapping_runs(system_, outcome_.summary);
     if (runs > outcome_.summary.runs)
       run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
   }
@@ -393,9 +356,9 @@ class CampaignRunner {
 
 CampaignOutcome run_campaign(const System& system, const Campaign& campaign,
                              const std::function<void(const Progress&)>& progress,
-                             const Topology* topology, const SingleFailureSource& single_failures) {
+                             const Topology* topology) {
   CampaignOutcome outcome;
-  CampaignRunner(system, campaign, topology, progress, outcome).run(single_failures);
+  CampaignRunner(system, campaign, topology, progress, outcome).run();
   return outcome;
 }
 

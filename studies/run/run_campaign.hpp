@@ -7,16 +7,11 @@
 
 namespace nines {
 
-/// Returns the result of `simulate_single_failures`, or nothing if that was interrupted.
-using SingleFailureSource = std::function<const std::vector<SingleFailureEffects>&()>;
-
 /// Runs the campaign. Throws as `check_campaign_and_find_warm_up` does, and `EndlessEventLoop` from
-/// the simulator. `topology` supplies cut sets for the stopping rules, and may be null. With
-/// `single_failures` too, a large model may get only a few runs, and no rare-event sampling.
+/// the simulator. `topology` supplies cut sets for the stopping rules, and may be null.
 CampaignOutcome run_campaign(const System& system, const Campaign& campaign,
                              const std::function<void(const Progress&)>& progress = {},
-                             const Topology* topology = nullptr,
-                             const SingleFailureSource& single_failures = {});
+                             const Topology* topology = nullptr);
 
 /// Adds rare-event sampling to the plain runs in `outcome`, unless no failure can be forced. Stops
 /// after `campaign.rare_event_blocks` blocks or, if that is 0, by the stopping rules.

@@ -142,8 +142,8 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
     as_written.time_limit_s =
         std::max(0.0, *campaign.time_limit_s - *typical.time_limit_s - spent.count());
   }
-  CampaignResult result = builder.build_result(
-      run_campaign(system, as_written, after_block, &topology, std::ref(single_failures)));
+  CampaignResult result =
+      builder.build_result(run_campaign(system, as_written, after_block, &topology));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
   typical.known_warm_up = result.outcome.warm_up;
   if (checks_assumptions)

@@ -25,7 +25,7 @@ constexpr double kFinePrecision = 0.05;  // relative half-width
 // `kFinePrecision` in downtime within the budget for that, and for `kDefaultPrecision` within
 // `kRareEventCpuBudget_s`.
 constexpr double kInitialPlainCpuBudget_s = 1.2;
-constexpr double kLargeModelCpuBudget_s = 0.8;
+constexpr double kFlappingCpuBudget_s = 0.8;
 constexpr double kMinRareEventCpu_s = 0.08;
 constexpr double kFinePrecisionCpuBudget_s = 0.6;
 constexpr double kLossPrecisionCpuBudget_s = 1.2;
@@ -280,18 +280,18 @@ bool are_initial_plain_runs_done(const System& system, const RunsSummary& summar
          estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
 }
 
-std::uint64_t affordable_runs_of_large_model(const System& system, const Campaign& campaign,
-                                             const RunsSummary& first_runs) {
-  // The share of runs that meet an objective needs many runs, however long each is.
-  if (campaign.measure_options.objectives.any_set()) return kRunsPerBlock;
+std::uint64_t affordable_flapping_runs(const System& system, const RunsSummary& first_runs) {
   const double run_s = estimated_cpu_s(system, first_runs) / static_cast<double>(first_runs.runs);
   std::uint64_t runs = kRunsPerBlock;
-  while (runs > kMinRunsOfLargeModel && static_cast<double>(runs) * run_s > kLargeModelCpuBudget_s)
+  while (runs > kMinFlappingRuns && static_cast<double>(runs) * run_s > kFlappingCpuBudget_s)
     runs /= 2;
   return runs;
 }
 
-bool is_summary_precise(const Estimates& estimates) {
+bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
+                                      const RunsSummary& summary) {
+  if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
+  const Estimates estimates = estimate(system, campaign, summary, EstimateDetail::means);
   return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
     const Estimate& down_s = s.downtime_per_year_s;
     if (!failed_requests_exceed_downtime(s)) return relative_half_width(down_s) <= kFinePrecision;
@@ -300,12 +300,6 @@ bool is_summary_precise(const Estimates& estimates) {
            (relative_half_width(down_s) <= kDefaultPrecision ||
             down_s.high <= kFinePrecision * failed_s.value);
   });
-}
-
-bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
-                                      const RunsSummary& summary) {
-  return estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s &&
-         is_summary_precise(estimate(system, campaign, summary, EstimateDetail::means));
 }
 
 bool is_outcome_precise(const System& system, const Campaign& campaign,

@@ -30,18 +30,15 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
 /// True once the plain runs have reached `kMaxInitialPlainRuns` or used up their CPU budget.
 bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary);
 
-/// A large model (predicted_impacts.hpp) may stop within its first block.
-/// Its runs are doubled, up to a whole block, until `is_summary_precise`.
-inline constexpr std::uint64_t kMinRunsOfLargeModel = 4;
+/// A model that flaps has such slow runs that it may stop within its first block.
+inline constexpr std::uint64_t kMinFlappingRuns = 4;
 /// Returns a power of two up to `kRunsPerBlock`. It depends on the cost of `first_runs` and not on
 /// their variance, because stopping at a variance that is low by chance would narrow the interval.
-std::uint64_t affordable_runs_of_large_model(const System& system, const Campaign& campaign,
-                                             const RunsSummary& first_runs);
+std::uint64_t affordable_flapping_runs(const System& system, const RunsSummary& first_runs);
 
-/// True if the figure that leads each service's summary is known to 5 %. Where that is the failed
-/// requests, the downtime must reach `kDefaultPrecision` or be under a twentieth of them.
-bool is_summary_precise(const Estimates& estimates);
-/// True if the plain runs have used up their CPU budget, and `is_summary_precise`.
+/// True if the plain runs have used up their CPU budget, and the figure that leads each service's
+/// summary is known to 5 %. Where that is the failed requests, the downtime must reach
+/// `kDefaultPrecision` or be under a twentieth of them.
 bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
                                       const RunsSummary& summary);
 

@@ -14,8 +14,6 @@ namespace {
 
 constexpr std::uint64_t kBatchesPerNominalOutcome = 256;
 constexpr std::size_t kMinBatchesForError = 4;
-/// A shortened run still covers two rounds of monthly maintenance.
-constexpr double kMinTrialHorizon_s = 8 * 7 * 86400.0;
 constexpr std::uint64_t kMinPlainRunsWithDowntime = 300;
 constexpr double kMinShareSeenByPlainRuns = 0.7;
 constexpr double kCpuPerAdaptedPlan_s = 0.005;
@@ -48,12 +46,8 @@ InputTrials::InputTrials(const LoadResult& loaded, const Campaign& campaign,
     (measure.uses_rare_events ? runs_per_batch_.rare_event : runs_per_batch_.plain) =
         static_cast<std::uint32_t>(1 + (runs - 1) / kBatchesPerNominalOutcome);
   }
-  // A large model has thousands of failures even in a few weeks.
-  if (!nominal.predicted_impacts.empty())
-    campaign_.horizon_s = std::min(campaign.horizon_s, kMinTrialHorizon_s);
   const LazilyCompiledTopology& topology = *loaded.topology;
-  cpu_per_batch_s_ = estimated_cpu_s(topology.system(), nominal, runs_per_batch_) *
-                     campaign_.horizon_s / campaign.horizon_s;
+  cpu_per_batch_s_ = estimated_cpu_s(topology.system(), nominal, runs_per_batch_);
   cpu_per_load_s_ = estimated_load_cpu_s(topology) +
                     (runs_per_batch_.rare_event > 0 ? kCpuPerAdaptedPlan_s : 0.0);
   // The first runs of a block follow the most excursions, so a short batch can cost much more.

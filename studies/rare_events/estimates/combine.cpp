@@ -341,25 +341,6 @@ bool widen_for_worst_case_impact(const Campaign& campaign, const RunsSummary& su
   return true;
 }
 
-void widen_for_predicted_impacts(const System& system, const Campaign& campaign,
-                                 const CampaignOutcome& outcome, Estimates& estimates) {
-  for (const RelatedMetrics& related :
-       group_related_metrics(system, campaign, outcome.summary, estimates)) {
-    for (const DowntimeOrLossMetric& metric : related) {
-      const PredictedImpacts& predicted = outcome.predicted_impacts[metric.service_or_group_index];
-      const bool is_downtime = metric.kind == DowntimeOrLossMetric::Kind::downtime;
-      const UndersampledDowntimeOrLoss undersampled = measure_undersampled_impact(
-          is_downtime ? predicted.downtime : predicted.failed_requests, outcome.summary.runs);
-      const double scale = metric.requests_or_writes_per_s * metric.per_run_to_metric_unit;
-      const Estimate e = metric.estimate_in(estimates);
-      metric.widen_interval(estimates, e.low,
-                            widened_upper_limit(e, undersampled, scale, campaign.confidence));
-      metric.set_unsampled_impact(estimates, undersampled.unsampled_amount_per_run * scale);
-    }
-  }
-  for (ServiceEstimates& service : estimates.services) service.are_all_causes_sampled = true;
-}
-
 }  // namespace
 
 PlainAndRareEventEstimates estimate_separately(const System& system, const Campaign& campaign,
@@ -451,12 +432,10 @@ Estimates estimate(const System& system, const Campaign& campaign, const Campaig
       separate ? separate->plain : estimate(system, campaign, outcome.summary, detail);
   const std::vector<UnsampledSourceWorstCase> uncovered =
       worst_cases_of_unsampled_sources(system, campaign, outcome);
-  const bool has_predictions = !outcome.predicted_impacts.empty();
-  if (!separate && uncovered.empty() && !has_predictions) return estimates;
-  if (has_predictions) widen_for_predicted_impacts(system, campaign, outcome, estimates);
+  if (!separate && uncovered.empty()) return estimates;
   if (separate && outcome.summary.runs > 0)
     combine_estimators(system, campaign, outcome, *separate, estimates);
-  bool is_changed = separate || has_predictions;
+  bool is_changed = separate.has_value();
   for (const RelatedMetrics& related :
        outcome.summary.runs > 0
            ? group_related_metrics(system, campaign, outcome.summary, estimates)

@@ -74,21 +74,13 @@ double unexplained_excess_impact(const CampaignOutcome& outcome, std::size_t imp
 UndersampledDowntimeOrLoss measure_undersampled_impact(const RunsSummary& branches,
                                                        std::size_t impact_index,
                                                        std::uint64_t plain_runs) {
-  std::vector<ImpactClass> classes;
-  for (const auto& [upper_bound, sums] :
-       impact_size_classes(branches, impact_index, CountedBy::branch))
-    classes.push_back({sums.y / static_cast<double>(branches.runs), sums.x / sums.y});
-  return measure_undersampled_impact(classes, plain_runs);
-}
-
-UndersampledDowntimeOrLoss measure_undersampled_impact(const std::vector<ImpactClass>& classes,
-                                                       std::uint64_t plain_runs) {
   const auto runs = static_cast<double>(plain_runs);
   UndersampledDowntimeOrLoss undersampled;
   double variance = 0.0;
-  for (const ImpactClass& impact_class : classes) {
-    const double per_run = impact_class.events_per_run;
-    const double amount = impact_class.size;
+  for (const auto& [upper_bound, sums] :
+       impact_size_classes(branches, impact_index, CountedBy::branch)) {
+    const double per_run = sums.y / static_cast<double>(branches.runs);
+    const double amount = sums.x / sums.y;
     const auto rate_up_to = [&](double count) {
       return std::clamp(count / runs - undersampled.events_per_run, 0.0, per_run);
     };

@@ -25,10 +25,6 @@ UndersampledDowntimeOrLoss measure_undersampled_impact(const RunsSummary& branch
                                                        std::size_t impact_index,
                                                        std::uint64_t plain_runs);
 
-/// The same for events of the given classes, largest first.
-UndersampledDowntimeOrLoss measure_undersampled_impact(const std::vector<ImpactClass>& classes,
-                                                       std::uint64_t plain_runs);
-
 /// Returns the upper confidence limit of `plain`, raised to allow for the undersampled events.
 /// `scale` converts an amount per run to the unit of `plain`.
 double widened_upper_limit(const Estimate& plain, const UndersampledDowntimeOrLoss& undersampled,

@@ -26,8 +26,6 @@ std::string describe_runs(const SummaryContext& context) {
           : i18n.in_context("runs")("{0} of {1}", format_count(runs, "run"),
                                     format_period(report.campaign.horizon_s), format_integer(runs),
                                     i18n.duration(report.campaign.horizon_s));
-  if (!report.outcome.predicted_impacts.empty())
-    return plain_runs + i18n(" (rare causes bounded, not sampled)");
   return plain_runs + (report.outcome.rare_event_summary ? i18n(" plus rare-event sampling") : "");
 }
 

@@ -1,4 +1,4 @@
-// Tests the confidence intervals of large models, which rest on few runs and bounded rare causes.
+// Tests the confidence intervals of large models with a rare cause.
 #include <algorithm>
 #include <cmath>
 #include <random>
@@ -8,8 +8,8 @@
 namespace nines::test::large_model_coverage_test {
 namespace {
 
-/// The gateway causes between 0.01 % and 10 % of the failed requests, on both sides of the limit
-/// up to which it is only bounded. No run may see it, or several do.
+/// The gateway causes between 0.01 % and 10 % of the failed requests. No run may see it, or
+/// several do.
 ChainOfTiers random_chain(std::mt19937& random) {
   const auto between = [&](double low, double high) {
     return low * std::pow(high / low, static_cast<double>(random()) / std::mt19937::max());
@@ -29,19 +29,17 @@ TEST(LargeModelCoverage, IsAtLeastNominal) {
   const int cases = quick_or_long(20, 150);
   std::mt19937 random(1);
   int covered = 0;
-  int bounded = 0;
   for (int seed = 1; seed <= cases; ++seed) {
     const ChainOfTiers chain = random_chain(random);
-    const CampaignResult result = chain.simulate_by_default(static_cast<std::uint64_t>(seed));
+    const CampaignResult result =
+        simulate_by_default(chain.yaml(), static_cast<std::uint64_t>(seed));
     const Estimate e = failed_request_share(result.estimates.services.at(0)).value_or(Estimate{});
     const double exact = chain.failed_share();
     EXPECT_LT(std::fabs(e.value - exact), 5.0 * standard_error(e)) << seed;
     covered += e.low <= exact && exact <= e.high ? 1 : 0;
-    bounded += result.outcome.predicted_impacts.empty() ? 0 : 1;
   }
-  fmt::print("{} of {} intervals cover; rare causes were bounded in {}\n", covered, cases, bounded);
+  fmt::print("{} of {} intervals cover\n", covered, cases);
   EXPECT_GE(covered, 0.95 * cases - 2.5 * std::sqrt(0.95 * 0.05 * cases));
-  EXPECT_GT(bounded, cases / 2);
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
-// Tests that a large model gets few runs, unless a rare cause could change its answer.
+// Tests that the many small faults of a large model hide no rare cause.
+#include <regex>
+
 #include "studies/estimate/failure_trial.hpp"
-#include "studies/rare_events/estimates/predicted_impacts.hpp"
 #include "tests/studies/run/large_models.hpp"
 
 namespace nines::test::large_model_test {
@@ -10,52 +11,54 @@ Estimate failed_share_of(const CampaignResult& result) {
   return failed_request_share(result.estimates.services.at(0)).value_or(Estimate{});
 }
 
-TEST(LargeModel, StopsWithinItsFirstBlockOnAnyNumberOfThreads) {
-  const ChainOfTiers chain{.tiers = 300};
-  const CampaignResult result = chain.simulate_by_default(1, 1);
-  EXPECT_LT(result.outcome.summary.runs, kRunsPerBlock);
-  EXPECT_FALSE(result.outcome.rare_event_summary);
-  EXPECT_FALSE(may_underestimate_downtime(result.estimates.services[0]));
-  expect_agrees(failed_share_of(result), chain.failed_share(), "failed requests");
-  const Estimate on_seven = failed_share_of(chain.simulate_by_default(1, 7));
-  EXPECT_EQ(on_seven.value, failed_share_of(result).value);
-  EXPECT_EQ(on_seven.high, failed_share_of(result).high);
+TEST(LargeModel, CountsTheLongRestartAfterARarePowerCut) {
+  const CampaignResult result = simulate_by_default(R"(nines: 1
+domains: {room: {failures: {power: {mttf: 100y, mttr: 1min}}}}
+components:
+  users: {kind: client}
+  web-[1..100]: {kind: node, failures: {crash: {mttf: 30d, mttr: 5min}}}
+  store: {kind: node, domain: room, restart: 3h, failures: {}}
+groups:
+  web: {policy: active_active, members: web-*, detection: health_check}
+  data: {policy: active_active, members: store}
+services: {site: {from: users, through: [web, data], workload: {reads: 1000/s}}}
+)");
+  EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 181 * 60.0 / 100, 10.0);
 }
 
-TEST(LargeModel, IncludesAnUnseenMinorCauseInItsUpperLimits) {
+TEST(LargeModel, EstimatesAMinorCauseThatNoRunSees) {
   const ChainOfTiers chain{.gateway_failures_per_year = 1e-4, .gateway_repair_s = 24 * kHour_s};
-  const CampaignResult result = chain.simulate_by_default();
-  EXPECT_FALSE(result.outcome.rare_event_summary);
-  EXPECT_TRUE(result.estimates.services[0].no_downtime_seen);
-  EXPECT_GT(result.estimates.services[0].downtime_per_year_s.high, 1e-4 * 24 * kHour_s);
+  const CampaignResult result = simulate_by_default(chain.yaml());
+  expect_agrees(failed_share_of(result), chain.failed_share(), "failed requests");
+  EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 1e-4 * 24 * kHour_s, 2.0);
 }
 
 TEST(LargeModel, SamplesADisasterThatDoublesItsAnswer) {
   const ChainOfTiers chain{.gateway_failures_per_year = 0.01, .gateway_repair_s = 500 * kHour_s};
-  const CampaignResult result = chain.simulate_by_default();
+  const CampaignResult result = simulate_by_default(chain.yaml());
   EXPECT_TRUE(result.outcome.rare_event_summary);
   // The end of the run cuts 6 % off the disaster's repairs.
   EXPECT_NEAR(failed_share_of(result).value / chain.failed_share(), 0.97, 0.08);
 }
 
-TEST(LargeModel, SamplesRareOverloadsBecauseCutSetsDoNotShowThem) {
-  const Topology topology =
-      topology_from_yaml(ChainOfTiers{.more_server_keys = ", capacity: 60/s"}.yaml());
-  EXPECT_FALSE(can_predict_impacts(topology, *compile(topology), default_campaign(topology)));
-}
-
 TEST(LargeModel, HasTheSameSingleFailuresIfEachIsUndoneByItsRepair) {
-  const auto system = compile(topology_from_yaml(ChainOfTiers{.tiers = 300}.yaml()));
+  // A pair that fails over is down for a while, which a trial measures.
+  const std::string yaml =
+      std::regex_replace(ChainOfTiers{.tiers = 450, .servers = 2}.yaml(),
+                         std::regex("active_active, members: t"), "active_standby, members: t");
+  const auto system = compile(topology_from_yaml(yaml));
+  double total_s = 0.0;
   FailureInjectionTrial reused(*system, 0.0);
   for (std::uint32_t mode = 0; mode < 12; ++mode) {
     const std::vector modes{FailureModeId(mode)};
     const FailureTrialOutcome expected =
         FailureInjectionTrial(*system, 0.0).fail_permanently(modes).at(0);
     const FailureTrialOutcome outcome = reused.fail_permanently(modes).at(0);
-    EXPECT_TRUE(expected.stays_down || expected.failed_request_s > 0);
+    total_s += expected.stays_down ? 0.0 : expected.downtime_s;
     EXPECT_EQ(outcome.stays_down, expected.stays_down);
-    EXPECT_NEAR(outcome.failed_request_s, expected.failed_request_s, 1e-6);
+    EXPECT_NEAR(outcome.downtime_s, expected.downtime_s, 1e-6);
   }
+  EXPECT_GT(total_s, 0.0);
 }
 
 TEST(EqualShards, HaveTheSameEstimatesIfOnlyOneIsAddedUp) {

@@ -21,7 +21,6 @@ struct ChainOfTiers {
   double detection_s = 30.0;
   double gateway_failures_per_year = 0.01;
   double gateway_repair_s = 60.0;
-  std::string more_server_keys = {};
 
   std::string yaml() const {
     std::string components, groups, path;
@@ -34,7 +33,7 @@ struct ChainOfTiers {
       path += fmt::format(", t{}", tier);
     }
     return fmt::format(R"(nines: 1
-types: {{server: {{failures: {{crash: {{mttf: {}s, mttr: {}s}}}}{}}}}}
+types: {{server: {{failures: {{crash: {{mttf: {}s, mttr: {}s}}}}}}}}
 components:
   users: {{kind: client}}
   gateway: {{kind: node, failures: {{fire: {{mttf: {}s, mttr: {}s}}}}}}
@@ -42,9 +41,8 @@ components:
   edge: {{policy: active_active, members: gateway}}
 {}services: {{site: {{from: users, through: [edge{}], workload: {{reads: 100/s}}}}}}
 )",
-                       kYear_s / crashes_per_year, repair_s, more_server_keys,
-                       kYear_s / gateway_failures_per_year, gateway_repair_s, components, groups,
-                       path);
+                       kYear_s / crashes_per_year, repair_s, kYear_s / gateway_failures_per_year,
+                       gateway_repair_s, components, groups, path);
   }
 
   /// Leaves out terms that are smaller by the unavailability of a server.
@@ -55,15 +53,14 @@ components:
     return 1.0 - std::pow(served_by_tier, tiers) /
                      (1.0 + gateway_failures_per_year * gateway_repair_s / kYear_s);
   }
-
-  CampaignResult simulate_by_default(std::uint64_t seed = 1, unsigned threads = 0) const {
-    const LazilyCompiledTopology topology(topology_from_yaml(yaml()));
-    Campaign campaign = default_campaign(topology);
-    campaign.sampling = Sampling::as_needed;
-    campaign.seed = seed;
-    campaign.threads = threads;
-    return simulate(topology, campaign);
-  }
 };
+
+inline CampaignResult simulate_by_default(const std::string& yaml, std::uint64_t seed = 1) {
+  const LazilyCompiledTopology topology(topology_from_yaml(yaml));
+  Campaign campaign = default_campaign(topology);
+  campaign.sampling = Sampling::as_needed;
+  campaign.seed = seed;
+  return simulate(topology, campaign);
+}
 
 }  // namespace nines::test
