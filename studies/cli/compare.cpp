@@ -8,6 +8,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/study/pull_request.hpp"
@@ -92,10 +93,9 @@ std::optional<double> parse_regression_tolerance(const CompareOptions& options) 
 Comparison simulate_designs(const CompareOptions& options,
                             const std::vector<DesignToCompare>& designs, bool has_import,
                             Campaign& campaign) {
-  constexpr double kImportCpuBudget_s = 16.0;
   const std::uint32_t runs_per_replication =
       has_import && options.runs == 0
-          ? fit_comparison_to_cpu_budget(designs, kImportCpuBudget_s, campaign)
+          ? fit_comparison_to_cpu_budget(designs, kImportComparisonCpuBudget_s, campaign)
           : kRunsPerBlock;
   StatusLine status(options.output);
   const auto show_progress = [&](double fraction_done) {

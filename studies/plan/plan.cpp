@@ -8,6 +8,7 @@
 
 #include "engine/statistics/confidence_interval.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/stopping.hpp"
@@ -20,8 +21,6 @@ namespace {
 constexpr std::uint64_t kMinNonzeroRuns = 100;  // with fewer, the sequential test is unreliable
 // The sequential test alone may compare two designs only if their costs differ in this many blocks.
 constexpr std::size_t kMinDifferingBlocks = 20;
-// Until a plan has used this much CPU time, more runs are cheap and sharpen the reported estimates.
-constexpr double kQuickPlanCpuTime_s = 2.0;
 
 std::uint64_t count_nonzero_runs(const RunsSummary& summary, std::size_t service,
                                  ComparedMeasure measure) {

@@ -8,6 +8,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/study/runner.hpp"
 #include "studies/study/sensitivity.hpp"
@@ -17,10 +18,6 @@
 namespace nines {
 namespace {
 
-constexpr double kTotalTrialCpuBudget_s = 90.0;  // no more inputs are tested after this CPU time
-constexpr double kCpuBudgetPerTrial_s = 5.0;     // approximate; sets each trial's run limit
-/// Inputs without influence are tested too, as long as all trials have taken less than this.
-constexpr double kCpuBudgetForAllInputs_s = 2.0;
 constexpr std::size_t kMaxDesignsForInfluence = 4;
 constexpr int kMaxThresholdSearches = 3;
 constexpr int kThresholdBisections = 4;

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "engine/base/stable_sort.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/purchase/run_budget.hpp"
@@ -11,7 +12,6 @@ namespace nines {
 namespace {
 
 constexpr std::size_t kMaxComparedDesigns = 12;
-constexpr double kComparisonCpuBudget_s = 4.0;
 constexpr double kMaxSimulatedYearsPerDesign = 500'000.0;
 
 /// Returns the best design, its close alternatives, then others: Pareto front first, by cost gap.
@@ -103,8 +103,8 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase,
                static_cast<double>(purchase.plan_settings.max_runs_per_design));
   // Use at least as many runs as the plan gave the best design, up to five times the CPU budget.
   const std::uint64_t runs =
-      std::max(runs_within_cpu_budget(kComparisonCpuBudget_s, cpu_time_per_run_s, max_runs),
-               runs_within_cpu_budget(5 * kComparisonCpuBudget_s, cpu_time_per_run_s,
+      std::max(runs_within_cpu_budget(kLeadingDesignsCpuBudget_s, cpu_time_per_run_s, max_runs),
+               runs_within_cpu_budget(5 * kLeadingDesignsCpuBudget_s, cpu_time_per_run_s,
                                       static_cast<double>(best.assessment.runs)));
   Campaign campaign = make_fixed_run_count_campaign(*best.compiled, runs, options);
   // Use as many rare-event blocks (at least ten) as the plan did for the best design, if any.

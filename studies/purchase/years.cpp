@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/run_budget.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "topologies/features/costs.hpp"
@@ -10,7 +11,6 @@
 namespace nines {
 namespace {
 
-constexpr double kCpuBudgetPerDesign_s = 3.0;
 constexpr double kMaxForecastRuns = 50'000.0;
 constexpr double kMaxSimulatedYears = 50.0;
 
@@ -99,7 +99,7 @@ class YearForecastSimulator {
   std::uint64_t runs_within_budget(double horizon_multiple) const {
     const double comparison_equivalent =
         static_cast<double>(purchase_.comparison_runs_per_design) / std::min(1.0, horizon_multiple);
-    return runs_within_cpu_budget(kCpuBudgetPerDesign_s, cpu_time_per_run_s_ * horizon_multiple,
+    return runs_within_cpu_budget(kYearForecastCpuBudget_s, cpu_time_per_run_s_ * horizon_multiple,
                                   std::min(kMaxForecastRuns, comparison_equivalent));
   }
 

@@ -9,6 +9,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/review/rate_reversal.hpp"
 #include "studies/review/refinement.hpp"
 #include "studies/review/variant_runs.hpp"
@@ -16,10 +17,7 @@
 namespace nines {
 namespace {
 
-// The budget of estimated CPU time. It grows up to the second value if a system is so large that
-// the first would give its variants fewer than `kWantedRunsOfLargeVariant` runs each.
-constexpr double kReviewCpuBudget_s = 20.0;
-constexpr double kLargeReviewCpuBudget_s = 90.0;
+// The budget grows, up to `kLargeReviewCpuBudget_s`, until each variant can get this many runs.
 constexpr double kWantedRunsOfLargeVariant = 96.0;
 constexpr double kBudgetShareOfSingleChanges = 0.7;
 constexpr double kBudgetShareOfLikeChanges = 0.1;

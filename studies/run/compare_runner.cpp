@@ -5,6 +5,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/assumption_check.hpp"
@@ -14,7 +15,6 @@
 namespace nines {
 namespace {
 
-constexpr double kRegressionCheckCpuBudget_s = 60.0;
 // A check looks at its intervals repeatedly, so it stops only if they would decide even when this
 // much wider. For ten looks at 95 %, that is Pocock's boundary (Biometrika 64, 1977).
 constexpr double kRepeatedLookWidening = 1.3;

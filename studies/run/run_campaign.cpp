@@ -7,6 +7,7 @@
 #include "engine/base/deadline.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/undersampled.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
@@ -17,17 +18,7 @@
 namespace nines {
 namespace {
 
-constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
-// Where rare-event sampling does not apply, plain runs end here however wide their intervals are.
-constexpr double kMaxDefaultPlainCpu_s = 20.0;
-// A default run and the check for rare causes give up rare-event sampling if its pilot or a block
-// is this slow.
-constexpr double kMaxDefaultPilotCpu_s = 5.0;
-constexpr double kMaxDefaultBlockCpu_s = 10.0;
-// CPU time that the check for missed rare causes may always use.
-constexpr double kMinRareCauseCpuBudget_s = 1.0;
 constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
-constexpr double kMinCpuForRareCauseCheck_s = 1.0;
 // Threads share a block if it has more failures and repairs than this.
 constexpr double kMaxEventsPerTask = 65'536.0;
 

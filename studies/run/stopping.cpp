@@ -21,17 +21,6 @@ constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precisio
 // With a lower effective sample size, one more run may outweigh all others.
 constexpr double kMinEffectiveRuns = 100.0;
 constexpr double kFinePrecision = 0.05;  // relative half-width
-// Limits on estimated CPU time. Plain runs come first. Rare-event sampling then aims for
-// `kFinePrecision` in downtime within the budget for that, and for `kDefaultPrecision` within
-// `kRareEventCpuBudget_s`.
-constexpr double kInitialPlainCpuBudget_s = 1.2;
-constexpr double kFlappingCpuBudget_s = 0.8;
-constexpr double kMinRareEventCpu_s = 0.08;
-constexpr double kFinePrecisionCpuBudget_s = 0.6;
-constexpr double kLossPrecisionCpuBudget_s = 1.2;
-constexpr double kRareEventCpuBudget_s = 3.0;
-// Replaces `kRareEventCpuBudget_s` if the extra time is likely to be enough to reach the precision.
-constexpr double kExtendedRareEventCpuBudget_s = 12.0;
 
 bool is_estimated_by_rare_event_sampling(const std::string& measure) {
   constexpr std::array kKeys{"unavailability", "downtime_per_year_s", "outages_per_year",

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
+#include "studies/estimate/work_budgets.hpp"
 
 namespace nines {
 
@@ -47,7 +48,8 @@ bool is_outcome_precise(const System& system, const Campaign& campaign,
                         const CampaignOutcome& outcome, const Topology* topology);
 
 /// True if rare-event sampling has not covered all rare causes, and has used under `max_cpu_s`.
-bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s = 60.0);
+bool should_continue_rare_cause_check(const CampaignOutcome& outcome,
+                                      double max_cpu_s = kRareCauseCoverageCpuBudget_s);
 
 enum class NextSampler : unsigned char { none, plain, rare_events };
 /// Decides how to continue once rare-event sampling has begun. It first covers all rare causes.

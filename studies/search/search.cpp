@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/purchase.hpp"
 #include "studies/rare_events/sources.hpp"
 #include "studies/run/parallel_tasks.hpp"
@@ -21,9 +22,6 @@
 namespace nines {
 namespace {
 
-// Limits on estimated CPU time: in all, and since the best design last improved.
-constexpr double kSearchCpuBudget_s = 80.0;
-constexpr double kSearchPatience_s = 4.0;
 constexpr double kCpuPerStepAndComponent_s = 4e-4;
 // Designs are ranked by log(cost) plus a weight times their violation of the objectives.
 constexpr double kDescentViolationWeight = 3.0;

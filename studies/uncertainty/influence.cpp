@@ -7,14 +7,12 @@
 
 #include "engine/base/lists.hpp"
 
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
 
-// The budget of all trials is the CPU time of the simulation itself, but at least this.
-constexpr double kMinInfluenceCpuBudget_s = 0.3;
-constexpr double kMaxInfluenceCpu_s = 60.0;
 constexpr double kBudgetShareOfChecks = 0.3;
 constexpr double kBudgetShareOfFirstTrials = 0.25;
 /// The later refinements exceed the budget, and are only for errors above `kMaxTrialError`.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/uncertainty/influence.hpp"
 #include "studies/uncertainty/input_draws.hpp"
@@ -32,9 +33,6 @@ constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
 // For log downtime in the pilot. If a pilot sample has no downtime, all samples get the most runs.
 constexpr double kTargetNoiseToInputVariance = 0.25;
-constexpr double kMinInputSamplingCpuBudget_s = 0.5;
-// In steady state, each sample searches for its own warm-up. This limits all searches together.
-constexpr double kWarmUpSearchCpuBudget_s = 20.0;
 
 /// The variance between the means of samples, and the part of it that is simulation noise.
 struct VarianceOfSamples {
