@@ -193,7 +193,7 @@ endforeach()
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
-nines_test(verdict_tests LABEL reference TESTS studies/report
+nines_test(verdict_tests LABEL reference TESTS studies/report studies/assessment
   LIBRARIES nines_cli nlohmann_json::nlohmann_json)
 add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)

@@ -280,7 +280,7 @@ void ResultsPage::update_view() {
   } else if (current_view_ == View::estimates) {
     populate_estimates_table(*estimates_table_, snapshot_.has_estimates()
                                                     ? result_without_symmetry_averaging_->estimates
-                                                    : Estimates{});
+                                                    : Assessment{});
   }
   summary_view_->set_layout_callback([this, snapshot = snapshot_, is_running](PaintedPage& page) {
     if (snapshot.has_estimates()) {

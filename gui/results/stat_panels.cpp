@@ -75,8 +75,9 @@ double add_figure(PaintedPage& page, PageColumn column, const report::KeyFigure&
 /// Adds the objective and, beside it if there is room, its outcome. Returns the bottom y.
 double add_verdict(PaintedPage& page, PageColumn column, const report::ObjectiveVerdict& verdict) {
   constexpr double kIndent = 28.0;
-  page.add_glyph(verdict.tone == report::SummaryTone::bad ? Glyph::cross : Glyph::check,
-                 {column.x, column.y + 2, 20, 20}, tone_color(verdict.tone));
+  const Glyph glyph = verdict.tone == report::SummaryTone::bad ? Glyph::cross : Glyph::check;
+  page.add_glyph(verdict.is_shown ? glyph : Glyph::warning, {column.x, column.y + 2, 20, 20},
+                 tone_color(verdict.tone));
   const double width = column.width - kIndent;
   const QRectF objective = page.add_text(to_qstring(verdict.objective_text),
                                          {FontSize::large, &Theme::text, FontWeight::bold},

@@ -210,6 +210,7 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
                             p.total_designs, report::format_integer(p.runs)),
                 {});
   });
+  scheduler.assess_all_finalists();
   if (options.store_path.empty()) {
     run_blocks(scheduler, *loaded, designs);
   } else {

@@ -384,7 +384,8 @@ std::string format_result(const RunOptions& options, const report::RunReportData
   return report::report_csv(report, output.dataframe_csv);
 }
 
-int check_objectives(const Estimates& estimates, double required_share, const RunOptions& options) {
+int check_objectives(const Assessment& estimates, double required_share,
+                     const RunOptions& options) {
   const report::Localiser english(report::Language::english);
   bool has_failed = false;
   for (const ObjectiveEstimate& o : estimates.objectives) {
@@ -433,7 +434,7 @@ int execute_run(const RunOptions& options) {
   if (report::wants_text_output(options.output))
     average_symmetric_shares(*topology, system, result.estimates);
   const CampaignOutcome& outcome = result.outcome;
-  const Estimates& estimates = result.estimates;
+  const Assessment& estimates = result.estimates;
   const std::optional<InputUncertainty> uncertainty =
       estimate_input_uncertainty(options, loaded, campaign, outcome);
   report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};

@@ -158,10 +158,14 @@ int execute_export(const StoreCommandOptions& options) {
   const StudyEstimates estimates = estimate_study(
       designs, store, {},
       options.recompute ? FinishedEstimates::recomputed : FinishedEstimates::as_saved);
+  const bool is_csv = options.output.csv || options.output.dataframe_csv;
+  if (is_csv || !estimates.is_complete) {
+    for (const report::SummaryLine& caveat : report::study_caveats(loaded, estimates))
+      report::print_stderr("{}: {}\n", caveat.label, caveat.text);
+  }
   report::write_output(options.output_path,
-                       options.output.csv || options.output.dataframe_csv
-                           ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
-                           : report::study_json(loaded, estimates));
+                       is_csv ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
+                              : report::study_json(loaded, estimates));
   return kSuccess;
 }
 

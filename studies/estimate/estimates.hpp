@@ -8,7 +8,6 @@
 
 #include "models/compiled/cause.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
-#include "studies/estimate/assumption_effects.hpp"
 #include "studies/estimate/campaign.hpp"
 #include "studies/estimate/rate_basis.hpp"
 #include "studies/estimate/single_failures.hpp"
@@ -288,7 +287,8 @@ struct ObjectiveEstimate : Objective {
   /// A default run ended within its first block, so it cannot show that the objective is met.
   bool has_too_few_runs = false;
 
-  // `check_assumptions` sets these two.
+  /// The topology has ideal defaults, and was not simulated with typical values in their place.
+  bool has_unchecked_assumptions = false;
   std::shared_ptr<const ObjectiveEstimate> with_typical_values = {};
   /// No run misses the objective, and an assumption without a typical value may be the reason.
   bool has_unsimulated_violations = false;
@@ -330,7 +330,6 @@ struct Estimates {
   /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
   /// time in the topology, capped at the horizon.
   double assumed_unobserved_outage_length_s = 0.0;
-  std::optional<AssumptionEffects> assumption_effects = {};  ///< nullopt: not checked
   bool has_missed_impacts = false;  ///< every `MissedByPlainRuns` has been measured
 };
 

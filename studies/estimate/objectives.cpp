@@ -176,7 +176,7 @@ bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double re
 }
 
 bool is_shown(const ObjectiveEstimate& objective, double required_share) {
-  if (objective.has_too_few_runs)
+  if (objective.has_too_few_runs || objective.has_unchecked_assumptions)
     return is_failing_status(objective_status(objective, required_share));
   return !is_missed_with_typical_values(objective, required_share) &&
          !objective.has_unsimulated_violations;

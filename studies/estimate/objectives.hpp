@@ -2,6 +2,7 @@
 #pragma once
 
 #include "studies/estimate/estimates.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 
 namespace nines {
 
@@ -39,8 +40,8 @@ inline bool is_failing_status(ObjectiveStatus status) { return status >= Objecti
 /// True if `assumption` may hide every violation of `objective`.
 bool hides_violations_of(const Assumption& assumption, const Objective& objective);
 bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share);
-/// False if the objective passes, but typical values would miss it, the way to miss it is not
-/// simulated, or there were too few runs.
+/// False if the objective passes, but typical values would miss it or were not tried, the way to
+/// miss it is not simulated, or there were too few runs.
 bool is_shown(const ObjectiveEstimate& objective,
               double required_share = kDefaultRequiredShareOfRuns);
 /// Returns "met", "missed" or "not_shown": the verdict of `--check --strict`.

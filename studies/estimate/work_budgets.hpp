@@ -16,8 +16,7 @@ inline constexpr double kRareCauseCoverageCpuBudget_s = 60.0;  ///< to try every
 inline constexpr double kFinePrecisionCpuBudget_s = 0.6;       ///< to bring the downtime to 5 %
 inline constexpr double kLossPrecisionCpuBudget_s = 1.2;  ///< losses and failed requests to 10 %
 inline constexpr double kRareEventCpuBudget_s = 3.0;      ///< the downtime to 10 %
-inline constexpr double kExtendedRareEventCpuBudget_s =
-    12.0;                                              ///< instead, if that is likely enough
+inline constexpr double kExtendedRareEventCpuBudget_s = 12.0;  ///< if that is likely enough
 inline constexpr double kMaxDefaultPilotCpu_s = 5.0;   ///< a default run gives up a slower pilot
 inline constexpr double kMaxDefaultBlockCpu_s = 10.0;  ///< and a slower block
 
@@ -39,8 +38,9 @@ inline constexpr double kLargeReviewCpuBudget_s = 90.0;  ///< if variants would 
 
 // Plans.
 inline constexpr double kSearchCpuBudget_s = 80.0;
-inline constexpr double kSearchPatience_s = 4.0;    ///< since the best design last improved
-inline constexpr double kQuickPlanCpuTime_s = 2.0;  ///< until then, a clear choice gets more runs
+inline constexpr double kSearchPatience_s = 4.0;     ///< since the best design last improved
+inline constexpr double kQuickPlanCpuTime_s = 2.0;   ///< until then, a clear choice gets more runs
+inline constexpr double kFinalistCpuBudget_s = 0.2;  ///< plain runs of each design that is shown
 
 // Purchase reports.
 inline constexpr double kLeadingDesignsCpuBudget_s = 4.0;

@@ -206,7 +206,6 @@ class ConfidenceIntervalBoundChecker {
 PlanScheduler::~PlanScheduler() = default;
 
 std::optional<BlockAssignment> PlanScheduler::next_assignment(std::uint32_t max_blocks) {
-  if (is_done_) return std::nullopt;
   for (const auto& design : design_states_) {
     if (!design->is_valid()) continue;
     const auto design_index = static_cast<std::uint32_t>(design->design_index);
@@ -216,17 +215,19 @@ std::optional<BlockAssignment> PlanScheduler::next_assignment(std::uint32_t max_
   return std::nullopt;
 }
 
+bool PlanScheduler::has_pending_blocks() const {
+  return std::ranges::any_of(design_states_, [](const std::unique_ptr<DesignState>& design) {
+    return design->is_valid() && design->result->has_pending_blocks();
+  });
+}
+
 void PlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
   for (const SerializedBlockResult& block : blocks) {
     DesignState& design = *design_states_[block.design_index];
     design.result->add_block(block);
     design.cached_cost_intervals.clear();
   }
-  const bool is_round_complete =
-      std::ranges::all_of(design_states_, [](const std::unique_ptr<DesignState>& design) {
-        return !design->is_valid() || !design->result->has_pending_blocks();
-      });
-  if (!is_round_complete || is_done_) return;
+  if (has_pending_blocks() || is_decided_) return;
   process_completed_round();
   if (!on_progress_) return;
   PlanProgress progress;
@@ -599,9 +600,10 @@ void PlanScheduler::schedule_next_round() {
     has_work = request_more(*cheapest, next_block_count(*cheapest));
   }
   if (has_work) return;
-  is_done_ = true;
+  is_decided_ = true;
   hit_run_limit_ = !at_run_limit.empty() || !others.empty();
   chosen_index_ = cheapest != nullptr ? cheapest->design_index : best_design_so_far();
+  if (assesses_finalists_) request_blocks_for_assessment();
 }
 
 /// Returns the cheapest remaining design whose point estimates meet the objectives, or nullopt.

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/plan/sequential_test.hpp"
 #include "studies/study/block_scheduler.hpp"
@@ -64,7 +65,7 @@ struct DesignAssessment {
   Message invalid_reason;  ///< empty if the design is valid
   std::uint64_t runs = 0;
   DesignVerdict verdict = DesignVerdict::undecided;
-  Estimates estimates;
+  Assessment estimates;
   double cost_per_year = 0.0;
   double unavailability = 0.0;  ///< the worst service's value; overload counts as downtime
   std::vector<ObjectiveResult> objectives;  ///< see `evaluate_objectives`
@@ -127,7 +128,12 @@ class PlanScheduler final : public RunBlockScheduler {
 
   std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
   void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
-  bool is_done() const override { return is_done_; }
+  bool is_done() const override { return is_decided_ && !has_pending_blocks(); }
+
+  /// Asks for the figures of all finalists of a search, not only for the choice. Once that is made,
+  /// designs that dropped out early get more runs and rare-event sampling. Call it before any
+  /// block.
+  void assess_all_finalists() { assesses_finalists_ = designs_.study().search.has_value(); }
 
   PlanResult result() const;
   /// Returns the per-run variance of the first service's unavailability, from the blocks so far.
@@ -138,6 +144,8 @@ class PlanScheduler final : public RunBlockScheduler {
   double count_feasibility_tests(const DesignResultAccumulator& result) const;
   /// Adds the state of design `d`, and returns its number of constraints (0 if it is invalid).
   double add_design(std::size_t d, std::string& currency);
+  bool has_pending_blocks() const;
+  void request_blocks_for_assessment();
   void process_completed_round();
   bool start_rare_event_check(DesignState& design);
   bool use_rare_event_sampling_if_needed(DesignState& design);
@@ -151,6 +159,8 @@ class PlanScheduler final : public RunBlockScheduler {
                           std::size_t differing_blocks) const;
   bool may_be_cheaper(DesignState& a, DesignState& b);
   double yearly_cost_difference(const DesignState& a, const DesignState& b) const;
+  double assessed_cost_difference(const DesignAssessment& design,
+                                  const DesignAssessment& chosen) const;
   DesignAssessment assess_design(const DesignState& design) const;
 
   DesignCache& designs_;
@@ -166,7 +176,8 @@ class PlanScheduler final : public RunBlockScheduler {
   bool has_random_costs_ = false;
   double cost_tolerance_per_year_ = 0.0;  ///< yearly costs that differ by less count as equal
   double cpu_time_s_ = 0.0;               ///< estimated, as of the last round
-  bool is_done_ = false;
+  bool is_decided_ = false;
+  bool assesses_finalists_ = false;
   bool hit_run_limit_ = false;
   std::optional<std::size_t> chosen_index_;
 };

@@ -2,7 +2,8 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/undersampled.hpp"
+#include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/study/definition/bounds.hpp"
 #include "studies/uncertainty/perturbed_inputs.hpp"
@@ -156,6 +157,39 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
   return results;
 }
 
+void PlanScheduler::request_blocks_for_assessment() {
+  constexpr double kMaxGrowthOfScreeningRuns = 4.0;
+  constexpr std::uint32_t kMinRareEventBlocks = 4;
+  for (const auto& design : design_states_) {
+    if (!design->is_valid()) continue;
+    DesignResultAccumulator& result = *design->result;
+    const CompiledDesign& compiled = result.compiled_design();
+    if (!samples_rare_events(compiled.campaign.sampling)) continue;
+    const double affordable_blocks = result.merged_block_count() * kFinalistCpuBudget_s /
+                                     estimated_cpu_s(*compiled.system, result.summary());
+    result.request_blocks_up_to(static_cast<std::uint32_t>(
+        std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
+    result.request_rare_event_check(kMinRareEventBlocks);
+  }
+}
+
+/// Returns how much more `design` costs a year, as `nines compare` defines it.
+double PlanScheduler::assessed_cost_difference(const DesignAssessment& design,
+                                               const DesignAssessment& chosen) const {
+  const auto view_of = [&](const DesignAssessment& d, BlockMeanSeries& blocks) {
+    const DesignResultAccumulator& result = *design_states_[d.design_index]->result;
+    blocks = result.per_block_means();
+    blocks.prefer_rare_event_blocks();
+    return DesignResultView{*result.compiled_design().system, d.estimates, blocks};
+  };
+  BlockMeanSeries chosen_blocks, design_blocks;
+  for (const DesignDifference& d : compute_measure_differences(
+           view_of(chosen, chosen_blocks), view_of(design, design_blocks), settings_.confidence)) {
+    if (d.measure == ComparedMeasure::cost_per_year) return d.difference.value;
+  }
+  return design.cost_per_year - chosen.cost_per_year;
+}
+
 DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   DesignAssessment assessment;
   assessment.design_index = design.design_index;
@@ -166,12 +200,10 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   const DesignResultAccumulator& result = *design.result;
   const CompiledDesign& compiled = result.compiled_design();
   assessment.runs = result.summary().runs;
-  assessment.estimates = result.estimates(EstimateDetail::with_causes);
-  if (design.is_contender()) {
-    warn_of_undersampled_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
-                                  result.summary(), assessment.estimates);
-  }
-  assessment.cost_per_year = design.estimate_cost_per_year();
+  assessment.estimates = assess(result.simulated_design(), EstimateDetail::with_causes);
+  const std::optional<CostEstimates>& costs = assessment.estimates.costs;
+  assessment.cost_per_year =
+      assesses_finalists_ && costs ? costs->total.value : design.estimate_cost_per_year();
   for (const ServiceEstimates& s : assessment.estimates.services) {
     if (s.parent_service_index) continue;
     assessment.unavailability = std::max(assessment.unavailability, s.unavailability.value);
@@ -196,25 +228,26 @@ PlanResult PlanScheduler::result() const {
     result.cpu_time_s +=
         estimated_cpu_s(*design->result->compiled_design().system, design->result->outcome());
   }
-  result.chosen_index = is_done_ ? chosen_index_ : best_design_so_far();
+  result.chosen_index = is_decided_ ? chosen_index_ : best_design_so_far();
   result.is_conclusive =
-      is_done_ && !hit_run_limit_ &&
+      is_decided_ && !hit_run_limit_ &&
       !(chosen_index_ &&
         undersampling_may_hide_violation(settings_, result.designs[*chosen_index_].estimates));
   result.horizon = designs_.plan_horizon();
   result.cost_tolerance_per_year = cost_tolerance_per_year_;
   for (DesignAssessment& assessment : result.designs) {
     if (!result.chosen_index || assessment.verdict != DesignVerdict::costs_more) continue;
-    assessment.yearly_cost_above_chosen_design = yearly_cost_difference(
-        *design_states_[assessment.design_index], *design_states_[*result.chosen_index]);
+    const DesignAssessment& chosen = result.designs[*result.chosen_index];
     // Pairing would add the noise of outages that a far more available finalist does not have.
-    if (designs_.study().search &&
-        assessment.unavailability < 0.5 * result.designs[*result.chosen_index].unavailability) {
-      assessment.yearly_cost_above_chosen_design =
-          assessment.cost_per_year - result.designs[*result.chosen_index].cost_per_year;
+    double extra_cost = assessment.cost_per_year - chosen.cost_per_year;
+    if (!assesses_finalists_) {
+      extra_cost = yearly_cost_difference(*design_states_[assessment.design_index],
+                                          *design_states_[chosen.design_index]);
+    } else if (assessment.unavailability >= 0.5 * chosen.unavailability) {
+      extra_cost = assessed_cost_difference(assessment, chosen);
     }
-    assessment.cost_per_year = design_states_[*result.chosen_index]->estimate_cost_per_year() +
-                               *assessment.yearly_cost_above_chosen_design;
+    assessment.yearly_cost_above_chosen_design = extra_cost;
+    assessment.cost_per_year = chosen.cost_per_year + extra_cost;
   }
   mark_pareto_front(result.designs);
   return result;

@@ -107,11 +107,15 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase,
                runs_within_cpu_budget(5 * kLeadingDesignsCpuBudget_s, cpu_time_per_run_s,
                                       static_cast<double>(best.assessment.runs)));
   Campaign campaign = make_fixed_run_count_campaign(*best.compiled, runs, options);
-  // Use as many rare-event blocks (at least ten) as the plan did for the best design, if any.
-  for (const ServiceEstimates& s : best.assessment.estimates.services) {
-    if (s.rare_event_runs == 0) continue;
+  // Rare causes may matter for any design, and for its lost writes alone. Use at least ten blocks,
+  // and as many as the plan did for the best design.
+  if (samples_rare_events(best.compiled->campaign.sampling)) {
     campaign.sampling = Sampling::with_rare_events;
-    campaign.rare_event_blocks = std::max<std::uint64_t>(s.rare_event_runs / kRunsPerBlock, 10);
+    campaign.rare_event_blocks = 10;
+    for (const ServiceEstimates& s : best.assessment.estimates.services) {
+      campaign.rare_event_blocks =
+          std::max(campaign.rare_event_blocks, s.rare_event_runs / kRunsPerBlock);
+    }
   }
   Comparison comparison = compare_designs(designs, campaign, [&](double share) {
     if (options.progress) options.progress(PurchaseAnalysisOptions::Stage::comparison, share);

@@ -187,6 +187,18 @@ Estimate reported_downtime_s(const PurchaseAnalysis& purchase, const Estimates& 
                         [&](double share) { return share * *purchase.service_time_per_year_s; });
 }
 
+const Assessment& PurchaseAnalysis::checked_assessment() const {
+  return typical_choice ? typical_choice->estimates
+                        : designs.at(chosen_or_closest_design_index.value()).assessment.estimates;
+}
+
+const ObjectiveEstimate* PurchaseAnalysis::objective_not_shown() const {
+  if (!chosen_or_closest_design_index) return nullptr;
+  const std::vector<ObjectiveEstimate>& all = checked_assessment().objectives;
+  const auto found = std::ranges::find_if(all, [](const auto& o) { return !is_shown(o); });
+  return found == all.end() ? nullptr : &*found;
+}
+
 const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
     const InputAssumption& assumption) const {
   // Rank trials with a lower load last: overprovisioning matters less than underprovisioning.
@@ -235,7 +247,7 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
 }
 
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
-                                             Estimates estimates, const RunsSummary& summary) {
+                                             Assessment estimates, const RunsSummary& summary) {
   const Topology& topology = *design->topology;
   PurchaseAnalysis purchase;
   purchase.study_title = topology.title.empty() ? topology.name : topology.title;
@@ -299,6 +311,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
         PurchaseAnalysisOptions::Stage::plan,
         1.0 - static_cast<double>(p.remaining_designs) / static_cast<double>(p.total_designs));
   });
+  scheduler.assess_all_finalists();
   run_on_threads(scheduler, designs, options.threads,
                  options.interrupted != nullptr ? *options.interrupted : never_interrupted);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/plan/plan.hpp"
 #include "studies/purchase/longest_outages.hpp"
 #include "studies/purchase/parts_list.hpp"
@@ -148,7 +149,7 @@ struct LongOutageRisk {
 
 /// What typical values in place of ideal defaults do to the choice of a plan.
 struct TypicalChoice {
-  Estimates estimates;        ///< of the chosen design, with `assumption_effects`
+  Assessment estimates;       ///< of the chosen design, with its assumptions checked
   bool is_different = false;  ///< that design then misses an objective, or costs more than another
   std::optional<std::size_t> chosen_index = {};  ///< if `is_different`; nullopt: none is feasible
 };
@@ -194,6 +195,10 @@ struct PurchaseAnalysis {
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
   double plan_cpu_time_s = 0.0;
 
+  /// Returns the assessment of the best design that knows the most about its assumptions.
+  const Assessment& checked_assessment() const;
+  /// Returns an objective of the best design that passes but is not shown to be met, or null.
+  const ObjectiveEstimate* objective_not_shown() const;
   /// Returns the trial with the smallest input change that conclusively alters the choice, or
   /// null.
   const SensitivityTrial* find_tipping_point(const InputAssumption& assumption) const;
@@ -232,7 +237,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
 PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult& result);
 /// Builds the analysis of a single design that was simulated without a plan.
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
-                                             Estimates estimates, const RunsSummary& summary);
+                                             Assessment estimates, const RunsSummary& summary);
 /// Repeats the design selection with typical values, if they harm the chosen design.
 void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                       const PurchaseAnalysisOptions& options);

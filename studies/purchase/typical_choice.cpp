@@ -8,7 +8,7 @@
 namespace nines {
 namespace {
 
-bool typical_values_do_harm(const Estimates& estimates) {
+bool typical_values_do_harm(const Assessment& estimates) {
   constexpr double kNotableChange = 0.01;
   const auto has_grown = [](const TypicalServiceFigures& s) {
     return s.downtime_s.has_grown_by(0.0) || s.failed_request_time_s.has_grown_by(0.0) ||
@@ -18,7 +18,7 @@ bool typical_values_do_harm(const Estimates& estimates) {
     return o.with_typical_values && (!is_shown(o) || o.with_typical_values->met_probability.value <
                                                          o.met_probability.value - kNotableChange);
   };
-  return std::ranges::any_of(estimates.assumption_effects->services, has_grown) ||
+  return std::ranges::any_of(estimates.assumption_effects.services, has_grown) ||
          std::ranges::any_of(estimates.objectives, is_met_less_often);
 }
 

@@ -11,7 +11,6 @@
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
-#include "studies/estimate/objectives.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -291,8 +290,14 @@ std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campai
   return estimate(*system, campaign, outcome, EstimateDetail::means);
 }
 
-void measure_typical_values(const Topology& topology, const std::vector<Assumption>& assumptions,
-                            Campaign campaign, std::uint64_t plain_runs, Estimates& estimates) {
+}  // namespace
+
+void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_t plain_runs,
+                       Assessment& estimates) {
+  AssumptionEffects& effects = estimates.assumption_effects;
+  if (plain_runs == 0 || !effects.are_unchecked()) return;
+  // A copy, because `mark_causes` reorders them.
+  const std::vector<Assumption> assumptions(effects.assumptions.begin(), effects.assumptions.end());
   const CancellationWatchdog deadline(campaign.interrupted, campaign.time_limit_s);
   campaign.interrupted = &deadline.cancelled();
   campaign.precision.reset();
@@ -304,11 +309,12 @@ void measure_typical_values(const Topology& topology, const std::vector<Assumpti
   TypicalRuns runs(topology, assumptions, paired_campaign(campaign, plain_runs));
   const std::optional<PairedEstimates> pair = runs.pair(measured);
   if (!pair) return;
-  AssumptionEffects& effects = *estimates.assumption_effects;
   effects.runs = runs.runs();
   effects.services = typical_figures(topology, estimates, *pair);
-  for (ObjectiveEstimate& objective : estimates.objectives)
+  for (ObjectiveEstimate& objective : estimates.objectives) {
+    objective.has_unchecked_assumptions = false;
     objective.with_typical_values = typical_objective(objective, *pair);
+  }
   const AssumptionSet quoted = mark_causes(runs, measured, effects);
   if (quoted.empty()) return;
   const std::optional<PairedEstimates> named = runs.pair(quoted);
@@ -324,23 +330,6 @@ void measure_typical_values(const Topology& topology, const std::vector<Assumpti
   if (!needs_rare_events || plain_runs <= kRunsPerBlock) return;
   if (const auto typical = estimate_by_default_run(runs.topology_with(quoted), campaign))
     effects.quoted_services = typical_figures(topology, estimates, {estimates, *typical});
-}
-
-}  // namespace
-
-void check_assumptions(const Topology& topology, const Campaign& campaign, std::uint64_t plain_runs,
-                       Estimates& estimates) {
-  const std::vector<Assumption> assumptions = find_assumptions(topology);
-  AssumptionEffects& effects = estimates.assumption_effects.emplace();
-  for (const Assumption& assumption : assumptions) effects.assumptions.push_back({assumption});
-  if (plain_runs > 0 && any_has_typical_values(assumptions))
-    measure_typical_values(topology, assumptions, campaign, plain_runs, estimates);
-  for (ObjectiveEstimate& objective : estimates.objectives) {
-    objective.has_unsimulated_violations =
-        objective.effective_met_probability().value >= 1.0 &&
-        std::ranges::any_of(assumptions,
-                            [&](const Assumption& a) { return hides_violations_of(a, objective); });
-  }
 }
 
 }  // namespace nines

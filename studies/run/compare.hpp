@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/estimate/estimates.hpp"
+#include "studies/assessment/assessment.hpp"
 
 namespace nines {
 
@@ -90,7 +90,7 @@ std::string regression_name(const DesignDifference& d);
 struct ComparedDesign {
   std::string name;
   CampaignOutcome outcome;
-  Estimates estimates;
+  Assessment estimates;
   std::vector<DesignDifference> differences;  ///< from the baseline; empty for the baseline itself
 };
 

@@ -6,7 +6,6 @@
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/work_budgets.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/compare.hpp"
@@ -135,11 +134,12 @@ class ComparisonRunner {
     for (std::size_t i = 0; i < designs_.size(); ++i) {
       const System& system = *inputs_[i].system;
       ComparedDesign& design = designs_[i];
-      design.estimates = estimate(system, campaign_, design.outcome);
-      if (inputs_[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt) {
-        warn_of_rare_causes(*inputs_[i].topology, system, campaign_, design.outcome,
-                            design.estimates);
+      SimulatedDesign simulated{inputs_[i].topology, system, campaign_, design.outcome};
+      if (simulated.topology != nullptr) {
+        simulated.rare_cause_check =
+            check_for_rare_causes(*simulated.topology, system, campaign_, design.outcome);
       }
+      design.estimates = assess(simulated);
       if (i == 0) continue;
       design.differences = compute_measure_differences(
           {*inputs_[0].system, designs_[0].estimates, blocks_[0], inputs_[0].is_imported},
@@ -263,9 +263,7 @@ bool is_worse_with_typical_values(const ComparedDesign& baseline, const Compared
                                   const DesignDifference& d, double margin) {
   // Returns the growth in the unit of `d`.
   const auto growth_in = [&](const ComparedDesign& compared) {
-    const Estimates& estimates = compared.estimates;
-    if (!estimates.assumption_effects) return 0.0;
-    const std::vector<TypicalServiceFigures>& all = estimates.assumption_effects->services;
+    const std::vector<TypicalServiceFigures>& all = compared.estimates.assumption_effects.services;
     const auto s = std::ranges::find(all, d.service, &TypicalServiceFigures::service);
     if (s == all.end()) return 0.0;
     if (d.measure == ComparedMeasure::unavailability) return s->downtime_s.growth() / kYear_s;

@@ -6,10 +6,8 @@
 
 #include "engine/base/deadline.hpp"
 #include "studies/estimate/cpu_time.hpp"
-#include "studies/estimate/undersampled.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/background_task.hpp"
@@ -359,17 +357,13 @@ void add_rare_event_sampling(const System& system, const Campaign& campaign,
   CampaignRunner(system, campaign, topology, progress, outcome).add_rare_event_sampling();
 }
 
-void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
-                         const CampaignOutcome& outcome, Estimates& estimates) {
-  warn_of_undersampled_cut_sets(topology, system, campaign, outcome.summary, estimates);
-  if (!should_check_for_rare_causes(system, campaign, outcome)) return;
+std::optional<CampaignOutcome> check_for_rare_causes(const Topology& topology, const System& system,
+                                                     const Campaign& campaign,
+                                                     const CampaignOutcome& outcome) {
+  if (!should_check_for_rare_causes(system, campaign, outcome)) return std::nullopt;
   CampaignOutcome checked = outcome;
   add_rare_event_sampling(system, campaign, &topology, checked);
-  if (checked.rare_event_summary) {
-    warn_of_undersampled_causes(system, campaign, checked, estimates);
-  } else if (!checked.branch_plan && checked.stop_reason != StopReason::interrupt) {
-    warn_of_unchecked_causes(system, campaign, std::move(checked), estimates);
-  }
+  return checked;
 }
 
 }  // namespace nines

@@ -19,10 +19,11 @@ void add_rare_event_sampling(const System& system, const Campaign& campaign,
                              const Topology* topology, CampaignOutcome& outcome,
                              const std::function<void(const Progress&)>& progress = {});
 
-/// Warns of rare causes that the runs missed, judging by the cut sets. If the campaign has no
-/// rare-event sampling, a short round of it checks too (changing no estimate), unless the runs were
-/// few and quick.
-void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
-                         const CampaignOutcome& outcome, Estimates& estimates);
+/// Returns `outcome` with a short round of rare-event sampling, which shows what its plain runs
+/// missed. Returns nullopt if the campaign samples rare events itself, has a time limit or was
+/// interrupted, or if its runs were few and quick.
+std::optional<CampaignOutcome> check_for_rare_causes(const Topology& topology, const System& system,
+                                                     const Campaign& campaign,
+                                                     const CampaignOutcome& outcome);
 
 }  // namespace nines

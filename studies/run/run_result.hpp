@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/estimate/estimates.hpp"
+#include "studies/assessment/assessment.hpp"
 
 namespace nines {
 
@@ -18,7 +18,7 @@ struct CampaignResult {
   std::string topology_name;
   Campaign campaign;
   CampaignOutcome outcome;
-  Estimates estimates;
+  Assessment estimates;
   std::vector<std::string> group_names;  ///< parallel to `outcome.summary.groups`
   /// For each charted service, the history of its estimate.
   std::vector<std::vector<ConvergencePoint>> convergence;

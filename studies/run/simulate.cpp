@@ -10,7 +10,6 @@
 
 #include "engine/base/interrupted.hpp"
 #include "studies/estimate/undersampled.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/background_task.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -39,7 +38,7 @@ void check_campaign(const Campaign& campaign) {
 class CampaignResultBuilder {
  public:
   CampaignResultBuilder(const Topology& topology, const System& system, const Campaign& campaign)
-      : system_(system) {
+      : topology_(topology), system_(system), campaign_(campaign) {
     result_.topology_name = topology.name;
     result_.campaign = campaign;
     result_.campaign.interrupted = nullptr;
@@ -64,10 +63,12 @@ class CampaignResultBuilder {
     }
   }
 
-  CampaignResult build_result(CampaignOutcome outcome) const {
+  CampaignResult build_result(CampaignOutcome outcome,
+                              std::optional<CampaignOutcome> rare_cause_check = {}) const {
     CampaignResult result = result_;
     result.outcome = std::move(outcome);
-    result.estimates = estimate(system_, result.campaign, result.outcome);
+    result.estimates =
+        assess({&topology_, system_, campaign_, result.outcome, std::move(rare_cause_check)});
     const auto runs = static_cast<double>(result.outcome.summary.runs);
     for (std::size_t s = 0; s < result.convergence.size(); ++s) {
       auto& points = result.convergence[s];
@@ -79,7 +80,9 @@ class CampaignResultBuilder {
   }
 
  private:
+  const Topology& topology_;
   const System& system_;
+  const Campaign& campaign_;
   CampaignResult result_;
   std::uint64_t next_convergence_point_at_runs_ = 0;
 };
@@ -142,9 +145,9 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
     as_written.time_limit_s =
         std::max(0.0, *campaign.time_limit_s - *typical.time_limit_s - spent.count());
   }
-  CampaignResult result =
-      builder.build_result(run_campaign(system, as_written, after_block, &topology));
-  warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
+  CampaignOutcome outcome = run_campaign(system, as_written, after_block, &topology);
+  auto rare_cause_check = check_for_rare_causes(topology, system, campaign, outcome);
+  CampaignResult result = builder.build_result(std::move(outcome), std::move(rare_cause_check));
   typical.known_warm_up = result.outcome.warm_up;
   if (checks_assumptions)
     check_assumptions(topology, typical, result.outcome.summary.runs, result.estimates);

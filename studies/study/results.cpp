@@ -40,10 +40,10 @@ void DesignResultAccumulator::request_blocks_up_to(std::uint32_t total_blocks) {
   }
 }
 
-void DesignResultAccumulator::request_rare_event_check() {
+void DesignResultAccumulator::request_rare_event_check(std::uint32_t min_blocks) {
   if (std::exchange(has_started_rare_event_check_, true)) return;
   outcome_.needs_rare_cause_check = true;
-  rare_event_blocks_.requested = 1;
+  rare_event_blocks_.requested = min_blocks;
 }
 
 void DesignResultAccumulator::use_rare_event_sampling() {

@@ -32,6 +32,10 @@ class DesignResultAccumulator {
   const CampaignOutcome& outcome() const { return outcome_; }
   const RunsSummary& summary() const { return outcome_.summary; }
   const BlockMeanSeries& per_block_means() const { return per_block_means_; }
+  SimulatedDesign simulated_design() const {
+    return {compiled_design_->topology.get(), *compiled_design_->system, compiled_design_->campaign,
+            outcome_};
+  }
   Estimates estimates(EstimateDetail detail = EstimateDetail::all) const;
   /// True once the stopping rule is met. The rule is checked only at certain block counts.
   bool is_done() const { return is_done_; }
@@ -47,7 +51,7 @@ class DesignResultAccumulator {
   /// Raises the requested Monte Carlo blocks, and rare-event blocks if used, to `total_blocks`.
   void request_blocks_up_to(std::uint32_t total_blocks);
   /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
-  void request_rare_event_check();
+  void request_rare_event_check(std::uint32_t min_blocks = 1);
   bool has_started_rare_event_check() const { return has_started_rare_event_check_; }
   /// Requests as many rare-event blocks as Monte Carlo blocks, and uses them in `per_block_means`.
   void use_rare_event_sampling();

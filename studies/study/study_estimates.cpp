@@ -9,7 +9,6 @@
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/estimate/named_estimates.hpp"
-#include "studies/estimate/undersampled.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/version/version.hpp"
 
@@ -71,14 +70,12 @@ StudyEstimates estimate_study(
     study_estimates.is_complete = study_estimates.is_complete && design.is_complete;
     if (design.runs > 0) {
       const CompiledDesign& compiled = result->compiled_design();
-      design.estimates = result->estimates();
+      SimulatedDesign simulated = result->simulated_design();
       if (keeps_warnings && design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
-        warn_of_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
-                            result->outcome(), design.estimates);
-      } else {
-        warn_of_undersampled_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
-                                      result->summary(), design.estimates);
+        simulated.rare_cause_check = check_for_rare_causes(*compiled.topology, *compiled.system,
+                                                           compiled.campaign, result->outcome());
       }
+      design.estimates = assess(simulated);
       if (stored.stop_reason && finished == FinishedEstimates::as_saved) {
         restore_estimates(*compiled.system->model, store.saved_estimates(stored.index),
                           design.estimates);

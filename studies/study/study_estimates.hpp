@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/study/results.hpp"
 #include "studies/study/study_scheduler.hpp"
 
@@ -18,7 +19,7 @@ struct EstimatedDesign {
       other_simulator_versions;  ///< empty if only this version of nines simulated the design
   bool is_complete = false;
   StopReason stop_reason = StopReason::interrupt;
-  Estimates estimates;
+  Assessment estimates;
   /// Paired differences from the reference design. Empty for that design, and if there are no runs.
   std::vector<DesignDifference> differences_from_reference;
 };

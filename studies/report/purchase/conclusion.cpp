@@ -268,7 +268,11 @@ PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
                                 {choice_reason_text(p, chosen)},
                                 key_figures_row_html(p, chosen)};
   add_scaling_sentences(p, chosen, conclusion.sentences);
-  append(conclusion.sentences, met_objective_sentences(p, chosen));
+  if (p.purchase.objective_not_shown() == nullptr) {
+    append(conclusion.sentences, met_objective_sentences(p, chosen));
+  } else {
+    conclusion.sentences.front() = p.i18n("As modelled, the choice is {}.", p.design_name(chosen));
+  }
   add_over_budget_year_sentence(p, chosen, conclusion.sentences);
   if (const std::optional<Estimate> lost = chosen.lost_writes_per_year(); lost && lost->value > 0) {
     conclusion.sentences.push_back(
@@ -407,10 +411,10 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
     conclusion.sentences.push_back(i18n("Missed: {}.", i18n.join_names(missed)));
   }
   if (!met.empty()) {
-    conclusion.sentences.push_back(i18n(design.compliance == ObjectiveCompliance::inconclusive
-                                            ? "Other objectives: {}."
-                                            : "Met: {}.",
-                                        i18n.join_names(met)));
+    const bool is_open = design.compliance == ObjectiveCompliance::inconclusive ||
+                         p.purchase.objective_not_shown() != nullptr;
+    conclusion.sentences.push_back(
+        i18n(is_open ? "Other objectives: {}." : "Met: {}.", i18n.join_names(met)));
   }
   return conclusion;
 }
@@ -501,11 +505,14 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
                                    PurchaseConclusion& conclusion) {
   const std::optional<TypicalChoice>& typical = p.purchase.typical_choice;
   if (p.best_design() == nullptr) return;
-  const Estimates& estimates = typical ? typical->estimates : p.best_design()->assessment.estimates;
+  const Assessment& estimates = p.purchase.checked_assessment();
   const Localiser& i18n = p.i18n;
   std::string warning;
-  const auto unshown = std::ranges::find_if(
-      estimates.objectives, [](const ObjectiveEstimate& o) { return !is_shown(o); });
+  const ObjectiveEstimate* const unshown = p.purchase.objective_not_shown();
+  const bool has_verdict = p.is_single_design() || p.has_conclusive_choice();
+  if (unshown != nullptr && has_verdict &&
+      p.best_design()->compliance != ObjectiveCompliance::misses)
+    conclusion.headline = i18n("Not shown that this design meets the objectives");
   if (typical && typical->is_different) {
     warning =
         i18n("This design wins only if {}. With typical values, {}.",
@@ -513,9 +520,7 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
              typical->chosen_index
                  ? i18n("choose {}", p.design_name(p.purchase.designs[*typical->chosen_index]))
                  : i18n("no design meets the objectives"));
-  } else if (!typical && unshown != estimates.objectives.end()) {
-    if (p.best_design()->compliance != ObjectiveCompliance::misses)
-      conclusion.headline = i18n("Not shown that this design meets the objectives");
+  } else if (unshown != nullptr && has_verdict) {
     warning =
         i18n("{}: {}.", escape_html(objective_label(i18n, *unshown)),
              escape_html(not_shown_reason(i18n, estimates, *unshown, kDefaultRequiredShareOfRuns)));

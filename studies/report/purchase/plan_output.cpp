@@ -263,7 +263,8 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
   return out;
 }
 
-std::string chosen_design_text(const Study& study, const PlanResult& result, double lifetime_s,
+std::string chosen_design_text(const Study& study, const PlanResult& result,
+                               const PurchaseAnalysis& purchase, double lifetime_s,
                                const AnsiStyle& style) {
   if (!result.chosen_index && !result.is_conclusive) {
     return style.warning("Undecided: no design is known to meet the objectives.") + "\n";
@@ -273,14 +274,16 @@ std::string chosen_design_text(const Study& study, const PlanResult& result, dou
   std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.design_index + 1,
                                                       study.design_title(chosen.design_index)))) +
                     "\n";
+  const bool are_objectives_shown = purchase.objective_not_shown() == nullptr;
   const Estimate cost = yearly_cost(chosen);
   const std::string price = fmt::format(
       "{} a year{}", price_text(chosen.estimates, cost.value),
       cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
   if (result.is_conclusive) {
+    const char* const condition =
+        are_objectives_shown ? " that meets the objectives" : " that passes as modelled";
     out += fmt::format("  the cheapest{}{}, with {:.10g} % confidence: {}\n",
-                       study.search ? " finalist" : "",
-                       chosen.objectives.empty() ? "" : " that meets the objectives",
+                       study.search ? " finalist" : "", chosen.objectives.empty() ? "" : condition,
                        100.0 * study.plan_settings.confidence, price);
   } else {
     out += style.warning("  undecided: best design so far, requested confidence not reached") +
@@ -293,6 +296,10 @@ std::string chosen_design_text(const Study& study, const PlanResult& result, dou
                        format_interval(s.downtime_per_year_s, format_duration));
     if (may_underestimate_downtime(s)) out += "  " + style.warning(kUndersamplingNote) + "\n";
   }
+  if (const std::string overload = allowed_overload_text(chosen); !overload.empty()) {
+    out += style.warning("  " + overload + ", which 'serves_at_least' allows") + "\n";
+  }
+  if (!are_objectives_shown) return out;
   if (const std::optional<Estimate> met = share_of_years_meeting_availability(chosen);
       met && !has_availability_windows(chosen)) {
     out += fmt::format(
@@ -308,9 +315,6 @@ std::string chosen_design_text(const Study& study, const PlanResult& result, dou
       out += fmt::format("  {}: {}\n", objective_display_name(o.measure),
                          violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
     }
-  }
-  if (const std::string overload = allowed_overload_text(chosen); !overload.empty()) {
-    out += style.warning("  " + overload + ", which 'serves_at_least' allows") + "\n";
   }
   return out;
 }
@@ -376,7 +380,8 @@ std::pair<std::string, std::string> share_met_header_and_meaning(const Objective
 }
 
 /// Tabulates all designs or, if many, the chosen one, the Pareto front and the best infeasible.
-std::string designs_table_text(const Study& study, const PlanResult& result, double lifetime_s,
+std::string designs_table_text(const Study& study, const PlanResult& result,
+                               const PurchaseAnalysis& purchase, double lifetime_s,
                                const AnsiStyle& style) {
   std::vector<const DesignAssessment*> shown;
   constexpr std::size_t kMaxDesignsToListAll = 12;
@@ -425,7 +430,10 @@ std::string designs_table_text(const Study& study, const PlanResult& result, dou
       cells.push_back(label.value_or("·"));
     for (std::string& cell : design_table_cells(*d, metric_columns))
       cells.push_back(std::move(cell));
-    cells.push_back(verdict_reason(*d, result, lifetime_s));
+    const bool is_not_shown = result.chosen_index == d->design_index &&
+                              d->verdict == nines::DesignVerdict::feasible &&
+                              purchase.objective_not_shown() != nullptr;
+    cells.push_back(is_not_shown ? "NOT SHOWN" : verdict_reason(*d, result, lifetime_s));
     table.add_row(cells);
   }
   const std::string title =
@@ -445,9 +453,9 @@ std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
   const Study& study = *loaded.study;
   const double lifetime_s = loaded.base_topology->topology->costs.asset_lifetime_s;
   return plan_header_text(loaded, result, style, elapsed_s) +
-         chosen_design_text(study, result, lifetime_s, style) +
+         chosen_design_text(study, result, purchase, lifetime_s, style) +
          purchase_text(study, purchase, style) +
-         designs_table_text(study, result, lifetime_s, style);
+         designs_table_text(study, result, purchase, lifetime_s, style);
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,

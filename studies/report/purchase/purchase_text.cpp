@@ -3,6 +3,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/summary/assumed.hpp"
 
@@ -115,11 +116,17 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
 
 std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purchase,
                                 const AnsiStyle& style) {
-  if (!purchase.typical_choice) return {};
   const Localiser english(Language::english);
-  const TypicalChoice& typical = *purchase.typical_choice;
+  const Assessment& chosen = purchase.checked_assessment();
   SummaryLines lines;
-  if (typical.is_different) {
+  if (const ObjectiveEstimate* const o = purchase.objective_not_shown()) {
+    lines.push_back({"NOT SHOWN",
+                     objective_label(english, *o) + ": " +
+                         not_shown_reason(english, chosen, *o, kDefaultRequiredShareOfRuns),
+                     SummaryTone::bad});
+  }
+  if (purchase.typical_choice && purchase.typical_choice->is_different) {
+    const TypicalChoice& typical = *purchase.typical_choice;
     lines.push_back(
         {"NOT SHOWN",
          fmt::format("this design wins only if {}. With typical values, {}",
@@ -130,7 +137,7 @@ std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purc
                          : "no design meets the objectives"),
          SummaryTone::bad});
   }
-  if (const std::string assumed = assumed_text(english, typical.estimates); !assumed.empty())
+  if (const std::string assumed = assumed_text(english, chosen); !assumed.empty())
     lines.push_back({"Assumed", assumed, SummaryTone::warning});
   return lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
 }
@@ -174,7 +181,7 @@ Json lifetime_costs_json(const LifetimeCosts& c) {
 std::vector<const Assumption*> assumptions_behind_choice(const TypicalChoice& typical) {
   AssumptionList behind = notable_assumptions(typical.estimates);
   if (!behind.empty()) return behind;
-  for (const CheckedAssumption& assumption : typical.estimates.assumption_effects->assumptions) {
+  for (const CheckedAssumption& assumption : typical.estimates.assumption_effects.assumptions) {
     if (assumption.hides_outages || assumption.hides_losses) behind.push_back(&assumption);
   }
   return behind;
@@ -197,8 +204,14 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   if (purchase.chosen_index) plan["spofs"] = texts_json(purchase.spofs);
   if (purchase.search) plan["search"] = search_json(purchase);
   if (!purchase.chosen_or_closest_design_index) return;
+  if (purchase.chosen_index) {
+    add_assumptions_json(plan, purchase.checked_assessment());
+    const bool is_met =
+        purchase.objective_not_shown() == nullptr &&
+        purchase.designs[*purchase.chosen_index].compliance == ObjectiveCompliance::meets;
+    plan["strict_verdict"] = is_met ? "met" : "not_shown";
+  }
   if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
-    add_assumptions_json(plan, typical->estimates);
     const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;
     plan["chosen_with_typical_values"] = chosen ? Json(*chosen + 1) : Json(nullptr);
   }

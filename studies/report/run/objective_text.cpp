@@ -107,7 +107,7 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
   return out;
 }
 
-std::string assumption_details_text(const Estimates& estimates, const AnsiStyle& style) {
+std::string assumption_details_text(const Assessment& estimates, const AnsiStyle& style) {
   constexpr std::size_t kWidth = 76;
   const std::vector<std::string> paragraphs = assumption_details(estimates);
   std::string out =

@@ -305,7 +305,7 @@ std::string report_json(const RunReportData& report) {
       report.input_uncertainty != nullptr && !report.input_uncertainty->is_only_a_range;
   json["uncertainty"] =
       has_sampled_inputs ? "simulation error and doubt about inputs" : "simulation error only";
-  const Estimates& estimates = report.estimates;
+  const Assessment& estimates = report.estimates;
   const RateReportingPeriod& basis = estimates.rate_basis;
   const Estimates per_run = scale_to_period(estimates, basis.period_years());
   const auto with_per_run = [&](const Json& per_year, const auto& make_per_run) {

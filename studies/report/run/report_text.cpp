@@ -600,7 +600,8 @@ std::string sampling_warnings_text(const std::vector<SamplingWarning>& warnings,
 
 std::string report_text(const RunReportData& unscaled, const AnsiStyle& style, double elapsed_s) {
   const RateReportingPeriod& basis = unscaled.estimates.rate_basis;
-  const Estimates estimates = scale_to_period(unscaled.estimates, basis.period_years());
+  const Assessment estimates{scale_to_period(unscaled.estimates, basis.period_years()),
+                             unscaled.estimates.assumption_effects};
   const RunReportData report{unscaled.topology,
                              unscaled.campaign,
                              unscaled.outcome,

@@ -206,7 +206,11 @@ std::string solve_output_schema() {
        {"lumped", kBooleanType}});
   const Json objective = object_schema_of(
       {{"measure", kStringType}, {"target", kNumberType}, {"met_in_the_long_run", kBooleanType}},
-      {{"service", kStringType}});
+      {{"service", kStringType},
+       {"strict_verdict",
+        with_description({{"enum", {"met", "missed", "not_shown"}}},
+                         "not_shown: passes, but rests on an unchecked assumption")}});
+  const Json assumed = with_assumption_schemas(Json::object());
   const Json body =
       command_output_schema("solve",
                             {{"topology", kStringType},
@@ -219,6 +223,8 @@ std::string solve_output_schema() {
                              {"horizon_s", kNumberType},
                              {"objectives", array_schema_of(objective)},
                              {"groups", map_schema_of(object_schema_of(Json::object(), group))},
+                             {"assumptions", assumed.at("assumptions")},
+                             {"assumptions_not_checked", assumed.at("assumptions_not_checked")},
                              {"left_out", kStringListSchema},
                              {"import", import_summary_schema()}});
   return schema_document_text(

@@ -11,11 +11,13 @@
 #include "studies/estimate/objectives.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
 
 constexpr std::size_t kMaxCutSetRows = 8;
+constexpr std::size_t kSolutionNoteWidth = 78;
 
 /// Whether the steady-state availability meets an objective of the topology or of one service.
 struct AvailabilityObjectiveVerdict {
@@ -48,6 +50,55 @@ std::vector<AvailabilityObjectiveVerdict> check_objectives(const SolutionWithInp
   if (objectives.defaults.availability)
     verdicts.insert(verdicts.begin(), {"", *objectives.defaults.availability, all_met});
   return verdicts;
+}
+
+/// Returns the assumptions that `nines run` would check before it calls an SLO met.
+AssumptionList assumptions_to_check(const std::vector<Assumption>& all) {
+  AssumptionList unchecked;
+  for (const Assumption& assumption : all) {
+    if (assumption.has_typical_values() ||
+        hides_violations_of(assumption, Objective{ObjectiveKind::availability}))
+      unchecked.push_back(&assumption);
+  }
+  return unchecked;
+}
+
+std::string format_verdicts_and_assumptions(const SolutionWithInputs& result,
+                                            const AnsiStyle& style) {
+  const std::vector<Assumption> assumptions = find_assumptions(result.topology);
+  const AssumptionList unchecked = assumptions_to_check(assumptions);
+  const std::string passed = unchecked.empty() ? style.good("met in the steady state")
+                                               : style.warning("NOT SHOWN: passes as modelled");
+  std::string out;
+  for (const auto& [service, target, is_met] : check_objectives(result)) {
+    out += labelled_line("SLO",
+                         fmt::format("{:.10g} % availability{}: {}", target * 100.0,
+                                     service.empty() ? "" : " of " + service,
+                                     is_met ? passed : style.bad("MISSED in the steady state")));
+  }
+  if (!out.empty()) out.insert(0, "\n");
+  if (unchecked.empty()) return out;
+  const std::string claims = unchecked_claims_text(Localiser(Language::english), unchecked);
+  return out + "\n" +
+         style.warning(
+             wrap_text("Assumed: " + claims + "; use `nines run`", kSolutionNoteWidth, "  ")) +
+         "\n";
+}
+
+void add_verdicts_and_assumptions(const SolutionWithInputs& result, Json& json) {
+  const std::vector<Assumption> assumptions = find_assumptions(result.topology);
+  const AssumptionList unchecked = assumptions_to_check(assumptions);
+  const char* const passed = unchecked.empty() ? "met" : "not_shown";
+  json["objectives"] = Json::array();
+  for (const auto& [service, target, is_met] : check_objectives(result)) {
+    Json entry = {{"measure", "availability"}, {"target", target}, {"met_in_the_long_run", is_met}};
+    entry["strict_verdict"] = is_met ? passed : "missed";
+    if (!service.empty()) entry["service"] = service;
+    json["objectives"].push_back(std::move(entry));
+  }
+  if (unchecked.empty()) return;
+  json["assumptions"] = assumptions_json(unchecked, {});
+  json["assumptions_not_checked"] = true;
 }
 
 /// Returns a message for each metric or objective that the solver could not compute, and why.
@@ -358,12 +409,7 @@ std::string format_solution_json(const SolutionWithInputs& result) {
     json["services"][parent_name]["classes"][s.name.substr(parent_name.size() + 1)] =
         std::move(service);
   }
-  json["objectives"] = Json::array();
-  for (const auto& [service, target, is_met] : check_objectives(result)) {
-    Json entry = {{"measure", "availability"}, {"target", target}, {"met_in_the_long_run", is_met}};
-    if (!service.empty()) entry["service"] = service;
-    json["objectives"].push_back(std::move(entry));
-  }
+  add_verdicts_and_assumptions(result, json);
   json["groups"] = Json::object();
   for (const ExactGroup& g : exact.groups) json["groups"][g.name] = exact_group_json(g);
   json["left_out"] = describe_uncomputed_results(result);
@@ -425,23 +471,15 @@ std::string format_solution_text(const SolutionWithInputs& result, const AnsiSty
     out += format_service(result, s, style, exact.services.size() > 1);
   }
   for (const ExactGroup& g : exact.groups) out += format_group(g, style);
-  const std::vector<AvailabilityObjectiveVerdict> verdicts = check_objectives(result);
-  if (!verdicts.empty()) out += "\n";
-  for (const auto& [service, target, is_met] : verdicts) {
-    out += labelled_line("SLO", fmt::format("{:.10g} % availability{}: ", target * 100.0,
-                                            service.empty() ? "" : " of " + service) +
-                                    (is_met ? style.good("met in the steady state")
-                                            : style.bad("MISSED in the steady state")));
-  }
+  out += format_verdicts_and_assumptions(result, style);
   out += "\n" + style.faint("Steady-state means, computed without simulation");
   out += style.faint(
       exact.residual > 0          ? fmt::format("; method: {}, residual in down states: {:.1g}\n",
                                                 exact.solver_name, exact.residual)
       : exact.solver_name.empty() ? "\n"
                                   : fmt::format("; method: {}\n", exact.solver_name));
-  constexpr std::size_t kWidth = 78;
   for (const std::string& omission : describe_uncomputed_results(result)) {
-    out += style.faint(wrap_text("Not computed: " + omission, kWidth, "  ")) + "\n";
+    out += style.faint(wrap_text("Not computed: " + omission, kSolutionNoteWidth, "  ")) + "\n";
   }
   const bool has_probability = std::ranges::any_of(exact.services, [](const auto& s) {
     return s.horizon && s.horizon->objective_met_probability;
@@ -454,7 +492,7 @@ std::string format_solution_text(const SolutionWithInputs& result, const AnsiSty
                          has_probability || has_objective
                              ? ""
                              : ", the probability of meeting each objective"),
-             kWidth, "  ")) +
+             kSolutionNoteWidth, "  ")) +
          "\n";
   return out;
 }

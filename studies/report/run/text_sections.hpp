@@ -29,6 +29,6 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
 std::string input_uncertainty_text(const RunReportData& report, const AnsiStyle& style);
 
 /// Takes the estimates per year. Returns "" if nothing is assumed.
-std::string assumption_details_text(const Estimates& estimates, const AnsiStyle& style);
+std::string assumption_details_text(const Assessment& estimates, const AnsiStyle& style);
 
 }  // namespace nines::report

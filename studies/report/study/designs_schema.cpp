@@ -37,6 +37,17 @@ Json lifetime_costs_schema(const Json& estimate) {
        {"all", with_description(estimate, "Total cost")}});
 }
 
+Json sensitivity_trial_schema(const Json& chosen) {
+  return object_schema_of(
+      {{"path", with_description(kStringType, "Key path of the input")},
+       {"text", with_description(kStringType, "Value of the input as written in the file")},
+       {"tried", with_description(kStringType, "Value that was tested")},
+       {"chosen", chosen},
+       {"sure", kBooleanType}},
+      {{"changes_at",
+        with_description(kStringType, "About the value at which the choice changes")}});
+}
+
 Json search_schema(const Json& design_number) {
   const Json texts = array_schema_of(kStringType);
   return with_description(
@@ -77,16 +88,17 @@ std::string compare_output_schema() {
 std::string study_export_schema() {
   const Json factor =
       object_schema_of({{"name", kStringType}, {"levels", array_schema_of(kStringType)}});
-  const Json design =
-      object_schema_of(with_estimate_list_schemas(
-                           {{"design", kUnsignedType},
-                            {"label", kStringType},
-                            {"levels", map_schema_of({{"type", Json::array({"string", "null"})}})},
-                            {"complete", kBooleanType},
-                            {"runs", kUnsignedType}}),
-                       {{"problem", kStringType},
-                        {"simulator", kStringType},
-                        {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}});
+  const Json design = object_schema_of(
+      with_estimate_list_schemas(
+          {{"design", kUnsignedType},
+           {"label", kStringType},
+           {"levels", map_schema_of({{"type", Json::array({"string", "null"})}})},
+           {"complete", kBooleanType},
+           {"runs", kUnsignedType}}),
+      with_assumption_schemas(
+          {{"problem", kStringType},
+           {"simulator", kStringType},
+           {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}}));
   const Json required = {{"seed", kUnsignedType},
                          {"confidence", kNumberType},
                          {"study", kStringType},
@@ -129,14 +141,7 @@ std::string plan_output_schema() {
                                                     {"required_share", kNumberType}});
   const Json chosen = {{"type", Json::array({"integer", "null"})}};
   const Json costs = lifetime_costs_schema(estimate);
-  const Json trial = object_schema_of(
-      {{"path", with_description(kStringType, "Key path of the input")},
-       {"text", with_description(kStringType, "Value of the input as written in the file")},
-       {"tried", with_description(kStringType, "Value that was tested")},
-       {"chosen", chosen},
-       {"sure", kBooleanType}},
-      {{"changes_at",
-        with_description(kStringType, "About the value at which the choice changes")}});
+  const Json trial = sensitivity_trial_schema(chosen);
   const Json design = object_schema_of(
       {{"design", kUnsignedType},
        {"label", kStringType},
@@ -170,6 +175,9 @@ std::string plan_output_schema() {
       {"objectives", array_schema_of(bound)},
       {"lifetime_s", with_description(kNumberType, "Equipment lifetime in seconds")},
       {"currency", kStringType},
+      {"strict_verdict",
+       with_description({{"enum", Json::array({"met", "not_shown"})}},
+                        "Whether the chosen design is shown to meet the objectives")},
       {"chosen_with_typical_values",
        with_description(chosen, "Design chosen with typical values in place of ideal defaults")},
       {"spofs", with_description(array_schema_of(kStringType),

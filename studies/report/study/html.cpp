@@ -277,10 +277,9 @@ std::string report_html(const HtmlReportContent& content) {
       escape_html(topology.title.empty() ? topology.name : topology.title),
       format_period(study.campaign.horizon_s), study.campaign.seed,
       100.0 * study.campaign.confidence);
-  if (!content.estimates.is_complete) {
-    out +=
-        "<p class=\"sub\"><strong>Incomplete:</strong> some designs have not finished all their "
-        "runs.</p>\n";
+  for (const SummaryLine& caveat : study_caveats(content.loaded_study, content.estimates)) {
+    out += fmt::format("<p class=\"sub\"><strong>{}:</strong> {}.</p>\n", caveat.label,
+                       escape_html(caveat.text));
   }
   const std::string differences = differences_table_html(content);
   const bool has_design_charts = std::ranges::any_of(

@@ -323,6 +323,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
                           : design.stop_reason == StopReason::precision         ? Json("precision")
                                                                                 : Json("runs");
     add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
+    if (design.runs > 0) add_assumptions_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   return json.dump(2) + "\n";
@@ -481,6 +482,8 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
     out += fmt::format("Design {} ({}) is invalid: {}\n\n", design.index + 1,
                        study.design_title(design.index), design.invalid_reason.english());
   }
+  if (const SummaryLines caveats = study_caveats(loaded, estimates); !caveats.empty())
+    out += summary_lines_text(caveats, style) + "\n";
   const bool one_at_a_time = study.sweep == SweepKind::one_at_a_time;
   const bool is_base_valid = estimates.designs.front().invalid_reason.empty();
   if (one_at_a_time && !is_base_valid) {

@@ -8,6 +8,7 @@
 #include "studies/estimate/rows.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/study/config_comparison.hpp"
+#include "studies/report/summary/summary.hpp"
 #include "studies/study/study_estimates.hpp"
 
 namespace nines::report {
@@ -15,6 +16,9 @@ namespace nines::report {
 inline constexpr const char* kUndersamplingNote =
     "! Rare, long outages may be missing, so the confidence interval may be too narrow. Simulate "
     "more runs.";
+
+/// Says what the results lack: runs, rare causes, or a check of the assumptions.
+SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& estimates);
 
 /// Returns reproducible JSON, which does not depend on how the study was split up or resumed.
 std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates);

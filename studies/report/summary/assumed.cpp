@@ -53,12 +53,18 @@ std::string key_within_entry(const OmittedKey& key) {
   return join(std::span(key.path).subspan(2), ".");
 }
 
-AssumptionList all_assumptions(const Estimates& estimates) {
+AssumptionList all_assumptions(const Assessment& estimates) {
   AssumptionList all;
-  if (!estimates.assumption_effects) return all;
-  for (const Assumption& assumption : estimates.assumption_effects->assumptions)
+  for (const Assumption& assumption : estimates.assumption_effects.assumptions)
     all.push_back(&assumption);
   return all;
+}
+
+AssumptionList unchecked_assumptions(const Assessment& estimates) {
+  if (!estimates.assumption_effects.are_unchecked()) return {};
+  AssumptionList unchecked = all_assumptions(estimates);
+  std::erase_if(unchecked, [](const Assumption* a) { return !a->has_typical_values(); });
+  return unchecked;
 }
 
 /// Returns the assumptions whose typical values together give a notably higher figure.
@@ -123,6 +129,10 @@ std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions
   return claim_text(i18n, assumptions, 2);
 }
 
+std::string unchecked_claims_text(const Localiser& i18n, const AssumptionList& assumptions) {
+  return i18n("{}. The effect of this is not checked", claims_text(i18n, assumptions));
+}
+
 std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
                              const SourceText* source) {
   const auto entry_of = [](const Assumption& a) { return a.keys.front().path[1]; };
@@ -153,23 +163,25 @@ std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assump
                           : i18n("Set {}", listed);
 }
 
-AssumptionList assumptions_behind(const Estimates& estimates, const ObjectiveEstimate& objective,
+AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective,
                                   double required_share) {
   AssumptionList behind;
-  if (!estimates.assumption_effects || objective.has_too_few_runs ||
-      is_shown(objective, required_share))
-    return behind;
+  if (objective.has_too_few_runs || is_shown(objective, required_share)) return behind;
   const bool is_measured = is_missed_with_typical_values(objective, required_share);
-  for (const CheckedAssumption& a : estimates.assumption_effects->assumptions) {
+  if (!is_measured && !objective.has_unsimulated_violations)
+    return unchecked_assumptions(estimates);
+  for (const CheckedAssumption& a : estimates.assumption_effects.assumptions) {
     const bool hides_growth = objective.is_rpo() ? a.hides_losses : a.hides_outages;
     if (is_measured ? hides_growth : hides_violations_of(a, objective)) behind.push_back(&a);
   }
   return behind;
 }
 
-std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
+std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
                              const ObjectiveEstimate& objective, double required_share) {
   if (objective.has_too_few_runs) return i18n("too few runs were simulated");
+  if (objective.has_unchecked_assumptions && !objective.has_unsimulated_violations)
+    return i18n("the assumptions are not checked");
   const std::string claims =
       claims_text(i18n, assumptions_behind(estimates, objective, required_share));
   return is_missed_with_typical_values(objective, required_share)
@@ -177,10 +189,9 @@ std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
              : i18n("no run can miss it if {}", claims);
 }
 
-AssumptionList notable_assumptions(const Estimates& estimates, double required_share) {
-  AssumptionList notable;
-  if (!estimates.assumption_effects) return notable;
-  notable = quoted_assumptions(*estimates.assumption_effects);
+AssumptionList notable_assumptions(const Assessment& estimates, double required_share) {
+  AssumptionList notable = quoted_assumptions(estimates.assumption_effects);
+  append(notable, unchecked_assumptions(estimates));
   std::set<const Assumption*> listed(notable.begin(), notable.end());
   for (const ObjectiveEstimate& objective : estimates.objectives) {
     for (const Assumption* const a : assumptions_behind(estimates, objective, required_share)) {
@@ -190,10 +201,12 @@ AssumptionList notable_assumptions(const Estimates& estimates, double required_s
   return notable;
 }
 
-std::string assumed_text(const Localiser& i18n, const Estimates& estimates, double required_share) {
+std::string assumed_text(const Localiser& i18n, const Assessment& estimates,
+                         double required_share) {
   const AssumptionList notable = notable_assumptions(estimates, required_share);
   if (notable.empty()) return {};
-  const AssumptionEffects& effects = *estimates.assumption_effects;
+  const AssumptionEffects& effects = estimates.assumption_effects;
+  if (effects.are_unchecked()) return unchecked_claims_text(i18n, notable);
   const AssumptionList quoted = quoted_assumptions(effects);
   if (quoted.empty()) return claims_text(i18n, notable);
   const std::string claims = claims_text(i18n, quoted);
@@ -208,7 +221,7 @@ std::string assumed_text(const Localiser& i18n, const Estimates& estimates, doub
   return others.empty() ? text : i18n("{}. Also, {}", text, claims_text(i18n, others));
 }
 
-std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Estimates& estimates) {
+std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessment& estimates) {
   std::vector<std::string> risks;
   for (const AssumptionList& same : by_idealisation(all_assumptions(estimates))) {
     const char* const risk = same.front()->idealisation->unmodelled_risk;
@@ -217,7 +230,7 @@ std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Estimates
   return risks;
 }
 
-std::vector<std::string> assumption_details(const Estimates& estimates) {
+std::vector<std::string> assumption_details(const Assessment& estimates) {
   const Localiser english(Language::english);
   std::vector<std::string> paragraphs;
   for (const AssumptionList& same : by_idealisation(all_assumptions(estimates))) {
@@ -232,12 +245,14 @@ std::vector<std::string> assumption_details(const Estimates& estimates) {
             ? std::string("typical: ") + same.front()->idealisation->typical
             : "not measured"));
   }
-  if (paragraphs.empty() || estimates.assumption_effects->runs == 0) return paragraphs;
-  const std::string figures = join(
-      grown_figures_text(english, estimates.rate_basis, estimates.assumption_effects->services),
-      "; ");
+  if (estimates.assumption_effects.are_unchecked())
+    paragraphs.emplace_back("the effect of the typical values is not checked");
+  if (paragraphs.empty() || estimates.assumption_effects.runs == 0) return paragraphs;
+  const std::string figures =
+      join(grown_figures_text(english, estimates.rate_basis, estimates.assumption_effects.services),
+           "; ");
   paragraphs.push_back(fmt::format("with the typical values, in {}: {}",
-                                   format_count(estimates.assumption_effects->runs, "paired run"),
+                                   format_count(estimates.assumption_effects.runs, "paired run"),
                                    figures.empty() ? "no figure grows by 10 %" : figures));
   return paragraphs;
 }
@@ -258,11 +273,13 @@ Json assumptions_json(const AssumptionList& all, const AssumptionList& notable) 
   return list;
 }
 
-void add_assumptions_json(Json& json, const Estimates& estimates, double required_share) {
-  if (!estimates.assumption_effects) return;
-  json["assumptions"] =
-      assumptions_json(all_assumptions(estimates), notable_assumptions(estimates, required_share));
-  for (const TypicalServiceFigures& s : estimates.assumption_effects->services) {
+void add_assumptions_json(Json& json, const Assessment& estimates, double required_share) {
+  const bool are_unchecked = estimates.assumption_effects.are_unchecked();
+  json["assumptions"] = assumptions_json(
+      all_assumptions(estimates),
+      are_unchecked ? AssumptionList() : notable_assumptions(estimates, required_share));
+  if (are_unchecked) json["assumptions_not_checked"] = true;
+  for (const TypicalServiceFigures& s : estimates.assumption_effects.services) {
     json["with_typical_values"][s.service] = {
         {"downtime_per_year_s", s.downtime_s.typical},
         {"failed_request_time_per_year_s", s.failed_request_time_s.typical},
@@ -287,6 +304,8 @@ Json with_assumption_schemas(Json properties) {
        {"lost_writes_per_year", with_description(kNumberType, "Mean lost writes per year")}});
   properties["assumptions"] =
       with_description(array_schema_of(assumption), "Omitted keys whose default is ideal");
+  properties["assumptions_not_checked"] =
+      with_description(kBooleanType, "Present if the design was not simulated with typical values");
   properties["with_typical_values"] = with_description(
       map_schema_of(figures), "Figures of each service with typical values in place of ideal ones");
   return properties;

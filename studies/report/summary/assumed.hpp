@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/base/json.hpp"
+#include "studies/assessment/assessment.hpp"
 #include "studies/report/summary/summary.hpp"
 
 namespace nines::report {
@@ -10,31 +11,33 @@ using AssumptionList = std::vector<const Assumption*>;
 
 /// Joins the claims of `assumptions`: "db fails over in no time and the replicas of db never lag".
 std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions);
+/// Adds to those claims that their effect is not known.
+std::string unchecked_claims_text(const Localiser& i18n, const AssumptionList& assumptions);
 /// Says where to state the values: "Set `detection` and `failover` on db (line 14)".
 std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
                              const SourceText* source);
 
 /// Returns the assumptions on which an objective that is not shown rests.
-AssumptionList assumptions_behind(const Estimates& estimates, const ObjectiveEstimate& objective,
+AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective,
                                   double required_share);
 /// Returns "met only if db fails over in no time", for an objective that is not shown.
-std::string not_shown_reason(const Localiser& i18n, const Estimates& estimates,
+std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
                              const ObjectiveEstimate& objective, double required_share);
-/// Returns the assumptions that change a figure or a verdict.
-AssumptionList notable_assumptions(const Estimates& estimates,
+/// Returns the assumptions that change a figure or a verdict, or that may and are unchecked.
+AssumptionList notable_assumptions(const Assessment& estimates,
                                    double required_share = kDefaultRequiredShareOfRuns);
 /// Names those assumptions and what the typical values do to the figures; "" if there are none.
-std::string assumed_text(const Localiser& i18n, const Estimates& estimates,
+std::string assumed_text(const Localiser& i18n, const Assessment& estimates,
                          double required_share = kDefaultRequiredShareOfRuns);
 /// Returns short names for the major harms that have no typical value.
-std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Estimates& estimates);
+std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessment& estimates);
 
 /// Returns a paragraph for each idealisation in use, for `--details`.
-std::vector<std::string> assumption_details(const Estimates& estimates);
+std::vector<std::string> assumption_details(const Assessment& estimates);
 
 Json assumptions_json(const AssumptionList& all, const AssumptionList& notable);
-/// Adds "assumptions" and "with_typical_values", if the assumptions were checked.
-void add_assumptions_json(Json& json, const Estimates& estimates,
+/// Adds "assumptions" and either "with_typical_values" or "assumptions_not_checked".
+void add_assumptions_json(Json& json, const Assessment& estimates,
                           double required_share = kDefaultRequiredShareOfRuns);
 /// Returns `properties` with the schemas of those keys.
 Json with_assumption_schemas(Json properties);

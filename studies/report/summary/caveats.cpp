@@ -296,7 +296,7 @@ std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& 
 
 SummaryLines assumed_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const Estimates& estimates = context.report.estimates;
+  const Assessment& estimates = context.report.estimates;
   const AssumptionList notable = notable_assumptions(estimates, context.required_share());
   if (notable.empty()) return {};
   SummaryLines lines{{.label = i18n("Assumed"),

@@ -17,6 +17,7 @@ struct ObjectiveVerdict {
   std::string objective_text;  ///< such as "RTO 1 h"
   std::string outcome_text;    ///< such as "met in 91 % of years"
   SummaryTone tone = SummaryTone::plain;
+  bool is_shown = true;  ///< false: neither met nor missed
 };
 
 struct ServiceHeadline {

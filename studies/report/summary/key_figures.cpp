@@ -182,10 +182,12 @@ std::optional<ObjectiveVerdict> error_budget_verdict(const SummaryContext& conte
   if (objective.window_s) size = i18n("{} per {}", size, i18n.duration(*objective.window_s));
   if (objective.service_hours) size = i18n("{} in service hours", size);
   const double used = objective.error_budget->share_used.value;
+  const bool is_known = used > 1.0 || is_shown(objective, context.required_share());
+  const SummaryTone tone = used > 1.0 ? SummaryTone::bad : SummaryTone::good;
   return ObjectiveVerdict{i18n("Error budget {}", size),
                           used < 2.0 ? i18n("{} used", i18n.rounded_percent(used))
                                      : i18n("used {} times", format_two_significant_digits(used)),
-                          used > 1.0 ? SummaryTone::bad : SummaryTone::good};
+                          is_known ? tone : SummaryTone::warning, is_known};
 }
 
 }  // namespace

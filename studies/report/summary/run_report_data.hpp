@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/text.hpp"
@@ -14,14 +15,14 @@ struct RunReportData {
   const Topology& topology;
   const Campaign& campaign;
   const CampaignOutcome& outcome;
-  const Estimates& estimates;
+  const Assessment& estimates;
   bool uses_exponential_distributions = false;
   const ExactSolution* exact_solution = nullptr;        ///< null without `--check-exact`
   const InputUncertainty* input_uncertainty = nullptr;  ///< null if it was not estimated
   double required_pass_fraction = kDefaultRequiredShareOfRuns;
 
   bool has_one_year_runs() const { return std::fabs(campaign.horizon_s - kYear_s) < 1.0; }
-  /// Takes an index into `Estimates::services`. A request class has the objectives of its service.
+  /// Takes an index into `Assessment::services`. A request class has the objectives of its service.
   ServiceObjectives objectives_of(std::size_t service) const {
     const std::size_t parent = estimates.services[service].parent_service_index.value_or(service);
     return campaign.measure_options.objectives.for_service(estimates.services[parent].name);

@@ -195,7 +195,8 @@ std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext
 
 ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
   const SummaryLine line = verdict_and_probability(context, o);
-  return {objective_label(context.i18n, o), line.text, line.tone};
+  return {objective_label(context.i18n, o), line.text, line.tone,
+          is_shown(o, context.required_share())};
 }
 
 SummaryLines verdict_lines(const SummaryContext& context) {

@@ -143,7 +143,7 @@ std::string simulate_to_json(const std::string& text, const Campaign& campaign) 
       topology.objectives.defaults.availability;
   with_objectives.measure_options.objectives.defaults.rto_s = topology.objectives.defaults.rto_s;
   const CampaignOutcome outcome = run_campaign(*system, with_objectives);
-  const Estimates estimates = estimate(*system, with_objectives, outcome);
+  const Assessment estimates = assess({&topology, *system, with_objectives, outcome});
   return report::report_json({topology, with_objectives, outcome, estimates, false});
 }
 

@@ -246,7 +246,7 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
     campaign.runs = 4;
     campaign.horizon_s = kYear_s / 4;
     const CampaignOutcome outcome = run_campaign(topology.system(), campaign);
-    Estimates estimates = estimate(topology.system(), campaign, outcome);
+    Assessment estimates = assess({&topology, topology.system(), campaign, outcome});
     check_assumptions(topology, campaign, campaign.runs, estimates);
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
       const report::RunSummaryText summary =

@@ -151,7 +151,8 @@ TEST(RateBasis, PerRunValuesAppearInEstimatesAndReports) {
   EXPECT_NEAR(value_by_measure.at("outages_per_run"), 1.0, 1e-9);
   EXPECT_NEAR(value_by_measure.at("downtime_per_run_s_p95"), 300.0, 0.5);
   const Topology topology = topology_from_yaml(text);
-  const report::RunReportData report{topology, campaign, a.outcome, a.estimates};
+  const Assessment assessment = assess({&topology, *a.system, campaign, a.outcome});
+  const report::RunReportData report{topology, campaign, a.outcome, assessment};
   const std::string report_text = report::report_text(report, report::AnsiStyle(false), 0.0);
   EXPECT_NE(report_text.find("5 min a run"), std::string::npos) << report_text;
   EXPECT_EQ(report_text.find("a year"), std::string::npos) << report_text;

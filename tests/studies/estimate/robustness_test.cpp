@@ -126,8 +126,7 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
     campaign.threads = 1;
     campaign.horizon_s = generator.horizon_s();
     const CampaignOutcome outcome = run_campaign(*system, campaign);
-    Estimates estimates = estimate(*system, campaign, outcome);
-    warn_of_undersampled_cut_sets(*loaded.topology, *system, campaign, outcome.summary, estimates);
+    const Assessment estimates = assess({loaded.topology.get(), *system, campaign, outcome});
     const ServiceEstimates& s = estimates.services[0];
     expect_in_range(s.availability, 0.0, 1.0, "availability");
     expect_in_range(s.no_outage_probability, 0.0, 1.0, "runs without an outage");

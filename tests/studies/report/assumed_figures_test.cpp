@@ -15,7 +15,7 @@
 namespace nines::test::assumed_figures_test {
 namespace {
 
-Estimates default_run_of(const std::string& yaml, std::uint64_t seed) {
+Assessment default_run_of(const std::string& yaml, std::uint64_t seed) {
   const LoadResult loaded = load_topology("t.yaml", yaml, {});
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.sampling = Sampling::as_needed;
@@ -26,16 +26,16 @@ Estimates default_run_of(const std::string& yaml, std::uint64_t seed) {
 
 /// Returns false if the topology has no `Assumed` line with a figure.
 bool check_quoted_figures(const std::string& name, const std::string& yaml) {
-  const Estimates own = default_run_of(yaml, 1);
+  const Assessment own = default_run_of(yaml, 1);
   const std::string line = report::assumed_text(report::Localiser(report::Language::english), own);
   if (line.find(". With ") == std::string::npos) return false;
   std::vector<Assumption> named;
-  for (const CheckedAssumption& assumption : own.assumption_effects->assumptions) {
+  for (const CheckedAssumption& assumption : own.assumption_effects.assumptions) {
     if (assumption.is_quoted) named.push_back(assumption);
   }
-  const Estimates written = default_run_of(
+  const Assessment written = default_run_of(
       to_expanded_yaml_text(with_typical_values(*load_topology("", yaml, {}).topology, named)), 2);
-  for (const TypicalServiceFigures& quoted : own.assumption_effects->quoted_services) {
+  for (const TypicalServiceFigures& quoted : own.assumption_effects.quoted_services) {
     const auto& s = *std::ranges::find(written.services, quoted.service, &ServiceEstimates::name);
     const auto expect_close = [&](const TypicalFigure& figure, double least,
                                   const Estimate& right) {

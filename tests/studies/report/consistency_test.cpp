@@ -159,7 +159,7 @@ struct RenderedOutputs {
 void expect_same_objectives(const report::RunReportData& report, const RenderedOutputs& outputs) {
   bool any_missed = false;
   for (const auto& objective : outputs.json.at("objectives"))
-    any_missed |= objective.at("verdict") != "met";
+    any_missed |= objective.at("verdict") != "met" && objective.at("strict_verdict") != "not_shown";
   EXPECT_EQ(has_substring(outputs.summary, "MISSED"), any_missed) << outputs.summary;
   EXPECT_EQ(std::regex_search(outputs.details, std::regex("(SLO|RTO|RPO|experiments) .*: MISSED")),
             any_missed)
@@ -174,9 +174,9 @@ void expect_same_objectives(const report::RunReportData& report, const RenderedO
     const bool is_rto_or_rpo =
         verdict.objective_text.starts_with("RTO ") || verdict.objective_text.starts_with("RPO ");
     if (!is_rto_or_rpo || verdict.tone == report::SummaryTone::bad) continue;
-    EXPECT_TRUE(
-        std::regex_search(verdict.outcome_text, std::regex("met in (at least )?[0-9.]+ % of ")))
-        << verdict.outcome_text;
+    const std::regex expected(verdict.is_shown ? "met in (at least )?[0-9.]+ % of "
+                                               : "NOT SHOWN: ");
+    EXPECT_TRUE(std::regex_search(verdict.outcome_text, expected)) << verdict.outcome_text;
   }
 }
 
@@ -208,6 +208,7 @@ void expect_outputs_agree_for_topology(const std::string& text) {
   ASSERT_TRUE(loaded.topology);
   const LazilyCompiledTopology& topology = *loaded.topology;
   Campaign campaign = default_campaign(topology);
+  campaign.checks_assumptions = true;
   campaign.runs = 2;
   campaign.threads = 1;
   campaign.horizon_s = 60 * 86400.0;

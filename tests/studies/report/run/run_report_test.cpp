@@ -56,6 +56,7 @@ std::string report_of_run(const std::string& yaml, const RunReportRequest& reque
   if (!loaded.topology)
     throw std::invalid_argument(format_diagnostics(loaded.errors, loaded.source));
   Campaign campaign = default_campaign(*loaded.topology);
+  campaign.checks_assumptions = true;
   campaign.runs = 640;
   campaign.threads = 1;
   campaign.horizon_s = request.horizon_s;

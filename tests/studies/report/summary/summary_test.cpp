@@ -26,6 +26,7 @@ class SummarisedRun {
     if (!loaded_.topology)
       throw std::invalid_argument(format_diagnostics(loaded_.errors, loaded_.source));
     campaign_ = default_campaign(*loaded_.topology);
+    campaign_.checks_assumptions = true;
     campaign_.runs = runs;
     campaign_.threads = 1;
     campaign_.sampling = sampling;
@@ -190,7 +191,7 @@ TEST(SummaryOfAnImport, SaysWhatWasReadAndWhoseFailureRatesItUses) {
   EXPECT_TRUE(matches(text, R"(\nOutages: 1[012]0 times a year; last \d+ s on average)"));
   EXPECT_TRUE(
       matches(text, R"(Causes: crash failures .* of failed requests, .*maintenance \(upgrade\) )"));
-  EXPECT_TRUE(matches(text, "Not modelled: .*deployments, human error, overload\n"));
+  EXPECT_TRUE(matches(text, "Not modelled: .*overload, deployments, human error\n"));
   EXPECT_TRUE(matches(text, "Inputs: failure rates and repair times are defaults of nines"));
   EXPECT_TRUE(matches(text, "Next: `nines review shop.yaml --nodes 3` .*\nNext: `nines import`"));
   EXPECT_FALSE(matches(text, "objectives|Lost writes|nines spof|nines sources"));

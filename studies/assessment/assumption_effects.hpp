@@ -1,6 +1,7 @@
 // What the assumptions of a topology hide: its figures as written, and with typical values.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,10 @@ struct AssumptionEffects {
   std::uint64_t runs = 0;
   /// The same with only the typical values that explain a notable growth; empty without one.
   std::vector<TypicalServiceFigures> quoted_services = {};
+
+  bool are_unchecked() const {
+    return runs == 0 && std::ranges::any_of(assumptions, &Assumption::has_typical_values);
+  }
 };
 
 }  // namespace nines

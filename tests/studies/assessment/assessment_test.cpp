@@ -1,0 +1,150 @@
+// Tests that no command hides the assumptions or the rare causes that `nines run` reports.
+#include "studies/estimate/objectives.hpp"
+#include "studies/report/summary/key_figures.hpp"
+#include "studies/run/simulate.hpp"
+#include "tests/support/program_json.hpp"
+#include "tests/support/support.hpp"
+
+namespace nines::test::assessment_test {
+namespace {
+
+/// Without `keys`, the pair fails over in no time. Typical values add 36 s a year; 32 s are
+/// allowed.
+std::string database_pair(const std::string& keys = "") {
+  return R"(components:
+  users: {kind: client}
+  db-[1..2]: {kind: node, failures: {host: {mttf: 1y, mttr: 4h}}}
+services: {shop: {from: users, through: db, workload: {writes: 50/s}}}
+objectives: {availability: 99.9999 %}
+groups:
+  db: {policy: primary_replica, members: db-*, replication: {lag: 1s})" +
+         keys + "}\n";
+}
+
+bool mentions(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+nlohmann::json json_of(const CommandResult& result) {
+  EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+  return nlohmann::json::parse(result.stdout_text);
+}
+
+TEST(Assessment, ShowsNoObjectiveAsMetWhileRunningOrAfterAStop) {
+  const LazilyCompiledTopology topology(topology_from_yaml("nines: 1\n" + database_pair()));
+  std::atomic<bool> stopped = false;
+  Campaign campaign = default_campaign(topology);
+  campaign.checks_assumptions = true;
+  campaign.interrupted = &stopped;
+  const auto expect_not_shown = [&](const CampaignResult& result) {
+    EXPECT_STREQ(strict_verdict_name(result.estimates.objectives.at(0)), "not_shown");
+    const auto figures =
+        report::make_key_figures({topology, campaign, result.outcome, result.estimates},
+                                 report::Language::english, 0, report::RunState::running);
+    EXPECT_FALSE(figures[0].verdicts.at(0).is_shown);
+    EXPECT_NE(figures[1].verdicts.at(0).tone, report::SummaryTone::good);  // the error budget
+  };
+  expect_not_shown(simulate(topology, campaign, [&](const Progress&, const auto& result_so_far) {
+    expect_not_shown(result_so_far());
+    stopped = true;
+  }));
+}
+
+TEST(Assessment, RunAndSolveGiveTheSameStrictVerdict) {
+  for (const auto& [keys, verdict] :
+       {std::pair("", "not_shown"), {", detection: perfect, failover: 0s", "met"}}) {
+    for (const char* const command : {"run", "solve --memoryless"}) {
+      const auto result = json_of(run_on_topology(command, database_pair(keys), "--json"));
+      EXPECT_EQ(result.at("objectives").front().at("strict_verdict"), verdict) << command << keys;
+    }
+  }
+  const std::string text = run_on_topology("solve --memoryless", database_pair()).stdout_text;
+  EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "db fails over in no time")) << text;
+}
+
+class StudyCaveats : public testing::Test {
+ protected:
+  CommandResult run_study(const std::string& runs, const std::string& options = "") const {
+    std::ofstream(folder_ / "pair.yaml") << "nines: 1\n" << database_pair();
+    std::ofstream(folder_ / "sweep.yaml") << R"(nines-study: 1
+topology: pair.yaml
+factors: {servers: {count: "db-[1..2]", values: [3, 4]}}
+)" << runs;
+    return run_nines_cli(
+        fmt::format("study run {} --store {} {}", folder_ / "sweep.yaml", store_, options));
+  }
+
+  TempDir folder_;
+  std::string store_ = folder_ / "sweep.db";
+};
+
+TEST_F(StudyCaveats, NameTheAssumptionsAndPrecisionOnceInEveryOutput) {
+  for (const std::string& text :
+       {run_study("runs: 128\n").stdout_text,
+        run_nines_cli("study export --csv " + store_).stderr_text,
+        run_nines_cli("study report --no-figures -o - " + store_).stdout_text}) {
+    for (const char* const part :
+         {"db fails over in no time", "missing in 2 of 2 designs", "`precision"}) {
+      EXPECT_TRUE(mentions(text, part)) << part << " in " << text;
+      EXPECT_EQ(text.find(part), text.rfind(part)) << text;
+    }
+    EXPECT_FALSE(mentions(text, "Incomplete"));
+  }
+  const auto design = json_of(run_nines_cli("study export " + store_)).at("designs").at(0);
+  EXPECT_EQ(design.at("assumptions_not_checked"), true);
+}
+
+TEST_F(StudyCaveats, WarnOfAnUnfinishedExport) {
+  run_study("runs: 1000000000\n", "--time-limit 1s");
+  const CommandResult exported = run_nines_cli("study export --table " + store_);
+  EXPECT_EQ(exported.exit_code, 0);
+  EXPECT_TRUE(mentions(exported.stderr_text, "runs are missing in 2 of 2 designs"));
+}
+
+TEST(Assessment, APlanCountsTheRareFireOfADesignThatItDropsAtOnce) {
+  const TempDir folder;
+  const auto plan = json_of(run_on_topology("plan", R"(
+domains: {site: {failures: {fire: {mttf: 20000y, time_to_repair: 10d}}}}
+components:
+  users: {kind: client}
+  web-[1..3]: {kind: node, domain: site, cost: {run: 1000 USD/y},
+               failures: {crash: {mttf: 1y, mttr: 4h}}}
+groups: {web: {policy: active_active, members: web-*, detection: perfect}}
+services: {shop: {from: users, through: web}}
+objectives: {availability: 99.99 %}
+)",
+                                            "--json -o " + folder / "chosen.yaml"));
+  const double today = plan.at("designs").at(0).at("unavailability").at("value");
+  EXPECT_NEAR(today * kYear_s, 240 * kHour_s / 20'000, 4.0);
+  EXPECT_EQ(plan.at("strict_verdict"), "met");
+}
+
+TEST(Assessment, APlanDoesNotCallTheRpoOfASingleCopyMet) {
+  const TempDir folder;
+  std::ofstream(folder / "ledger.yaml") << R"(nines: 1
+components:
+  users: {kind: client}
+  db-[1..2]: {kind: node, cost: {buy: 9000 USD}, failures: {hardware: {mttf: 4y, mttr: 8h}}}
+groups:
+  db: {policy: primary_replica, members: db-*, detection: heartbeat, failover: 30s,
+       replication: {mode: synchronous}}
+services: {ledger: {from: users, through: db, workload: {writes: 10/s}}}
+objectives: {availability: 99.9 %, rpo: 0 writes}
+)";
+  std::ofstream(folder / "plan.yaml") << R"(nines-study: 1
+topology: ledger.yaml
+factors: {db: {count: "db-[1..2]", values: [1, 2]}}
+)";
+  const std::string command = "plan " + folder / "plan.yaml";
+  const auto plan = json_of(run_nines_cli(command + " --json --report " + folder / "r.html"));
+  EXPECT_EQ(plan.at("chosen"), 1);
+  EXPECT_EQ(plan.at("strict_verdict"), "not_shown");
+  const std::string report = file_contents(folder / "r.html");
+  EXPECT_TRUE(mentions(report, "Not shown that this design meets the objectives"));
+  EXPECT_FALSE(mentions(report, "meets the objective for"));
+  const std::string text = run_nines_cli(command).stdout_text;
+  EXPECT_TRUE(mentions(text, "NOT SHOWN") && !mentions(text, "meets the objectives")) << text;
+}
+
+}  // namespace
+}  // namespace nines::test::assessment_test
