@@ -31,6 +31,7 @@ Results simulate_with_options(const LazilyCompiledTopology& topology,
                               const Simulation::Options& options, Sampling sampling) {
   Campaign campaign = default_campaign(topology);
   campaign.sampling = sampling;
+  campaign.checks_assumptions = samples_rare_events(sampling);
   campaign.runs = options.runs;
   campaign.horizon_s = options.horizon_s;
   campaign.seed = options.seed;
@@ -40,7 +41,7 @@ Results simulate_with_options(const LazilyCompiledTopology& topology,
   const CampaignResult result = simulate(topology, campaign);
   Results results;
   results.runs = result.outcome.summary.runs;
-  for (const NamedEstimate& named : flatten_estimates(result.estimates)) {
+  for (const NamedEstimate& named : flatten_assessment(result.estimates)) {
     results.figures[named.service_or_group][named.measure] = {
         named.estimate.value, named.estimate.low, named.estimate.high};
   }

@@ -210,6 +210,33 @@ TEST(TopologyKeys, AreLookedUpByStringOnlyInReadersAndEditors) {
   }
 }
 
+/// A command that called an estimator itself would leave out warnings, assumptions or rare causes.
+TEST(Estimators, AreCalledOnlyByTheAssessment) {
+  const std::regex allowed("studies/(assessment|estimate|rare_events|fit)/.*");
+  const std::regex estimator(
+      "(^|[^.\\w])(estimate(_separately|_from_branches|_service|_group|_costs)?|warn_of_un(der|"
+      "checked)\\w+)"
+      "\\(");
+  const std::regex output("gui/.*|studies/(cli|report|python|lesson|review|purchase|nines\\.).*");
+  std::size_t calls = 0;
+  for (const char* folder : {"studies", "gui"}) {
+    for (const fs::path& path : source_files(folder)) {
+      const std::string relative = fs::relative(path, kSourceRoot).string();
+      for (const std::string& line : read_lines(path)) {
+        if (line.find("estimate") == std::string::npos && line.find("warn_of") == std::string::npos)
+          continue;
+        EXPECT_FALSE(line.find("interim_estimates") != std::string::npos &&
+                     std::regex_match(relative, output))
+            << relative << ": " << line;
+        if (line.starts_with("CREATE TABLE") || !std::regex_search(line, estimator)) continue;
+        ++calls;
+        EXPECT_TRUE(std::regex_match(relative, allowed)) << relative << ": " << line;
+      }
+    }
+  }
+  EXPECT_GT(calls, 10u);
+}
+
 TEST(SizeLimits, HoldForFilesAndFunctions) {
   std::size_t checked = 0;
   for (const char* folder : kLayers) {

@@ -49,7 +49,9 @@ void add_design_marker(PaintedPage& page, const PurchaseReportFormatter& formatt
   const bool is_chosen = &design == formatter.best_design() && formatter.has_conclusive_choice();
   const bool misses = design.compliance == ObjectiveCompliance::misses;
   const QColor color = is_chosen ? theme.accent : misses ? theme.bad : theme.muted_text;
-  const QBrush fill = design.compliance == ObjectiveCompliance::meets ? QBrush(color) : QBrush();
+  const QBrush fill = design.compliance == ObjectiveCompliance::meets && !design.is_not_shown()
+                          ? QBrush(color)
+                          : QBrush();
   page.add_custom_drawing(box, [=](QPainter& painter) {
     const QPointF center = box.center();
     painter.setPen(QPen(color, 2));

@@ -24,6 +24,7 @@ QString format_objective_compliance(const PurchaseReportFormatter& formatter,
   if (!design.has_estimates() || design.assessment.objectives.empty() ||
       (&design == formatter.best_design() && formatter.has_conclusive_choice()))
     return short_design_verdict(formatter, design).text;
+  if (design.is_not_shown()) return Planning::tr("Not shown: an objective rests on an assumption");
   if (design.compliance == ObjectiveCompliance::meets) return Planning::tr("Meets the objectives");
   if (design.compliance == ObjectiveCompliance::inconclusive) {
     return design.assessment.verdict == DesignVerdict::costs_more
@@ -79,6 +80,7 @@ DesignVerdictText short_design_verdict(const PurchaseReportFormatter& formatter,
     return {Planning::tr("Recommended"), &Theme::good};
   if (design.compliance == ObjectiveCompliance::misses)
     return {Planning::tr("Misses"), &Theme::bad};
+  if (design.is_not_shown()) return {Planning::tr("Not shown"), &Theme::warning};
   const bool has_objectives = !design.assessment.objectives.empty();
   if (design.compliance == ObjectiveCompliance::meets && has_objectives)
     return {Planning::tr("Meets")};

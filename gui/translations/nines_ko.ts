@@ -868,6 +868,14 @@
         <translation>가용성 하한</translation>
     </message>
     <message>
+        <source>Not shown</source>
+        <translation>입증되지 않음</translation>
+    </message>
+    <message>
+        <source>Not shown: an objective rests on an assumption</source>
+        <translation>입증되지 않음: 목표 충족이 가정에 달려 있습니다</translation>
+    </message>
+    <message>
         <source>Meets</source>
         <translation>충족</translation>
     </message>

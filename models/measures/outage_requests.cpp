@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "models/measures/outages.hpp"
 
 namespace nines {
@@ -107,6 +108,10 @@ void OutageObserver::update_request_rates(const ObserverRunView& snapshot, std::
   };
   const ServiceStateMetrics old_rates =
       std::exchange(requests.rates, ServiceStateMetrics::read(service_numbers));
+  DCHECK(std::fabs(2.0 * requests.rates.served_per_s - requests.rates.offered_per_s) <=
+             (1.0 + 1e-6) * requests.rates.offered_per_s,
+         "{} serves {} of {} requests a second", services_[service].name,
+         requests.rates.served_per_s, requests.rates.offered_per_s);
   if (!options_.only_totals && !is_failing(old_rates) && is_failing(requests.rates)) {
     requests.cause =
         cause_finder_.find_cause(snapshot, service, static_cast<std::uint32_t>(snapshot.root_cause),

@@ -19,6 +19,12 @@
 //
 // The last four evaluate one `ServingGraph` for all services that share capacity. `hub` and `parts`
 // fall back on the last two in states that they cannot express, such as a network partition.
+//
+// Invariants of every method:
+//  - Each service is in one plan, and services that share capacity are in the same one.
+//  - A sub-service comes after its parent. A service with a load is never evaluated by gates.
+//  - The outputs are those of each service in order, then the usage of each group.
+//  - In every state, a service serves between none and all of the requests that are offered.
 #pragma once
 
 #include <cstddef>

@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/check.hpp"
 #include "models/services/evaluation_plan.hpp"
 #include "models/services/relevant_components.hpp"
 #include "models/services/service_could_serve.hpp"
@@ -60,6 +61,7 @@ class ServiceFunctionCompiler {
       }
       services.push_back(std::move(service));
     }
+    CHECK(output == outputs.end(), "{} outputs belong to no service", outputs.end() - output);
     set_group_usage_offsets(number, services);
     return services;
   }
@@ -114,6 +116,7 @@ class ServiceFunctionCompiler {
       offsets.emplace_back(group, number);
       number += GroupUsage::kFieldCount;
     }
+    CHECK(number == graph_->numeric_output_count(), "{} numeric outputs are in use", number);
     const SharedList shared(std::move(offsets));
     for (CompiledService& service : services) service.group_usage_offsets = shared;
   }
@@ -269,6 +272,8 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& 
   const std::vector<std::optional<std::size_t>> equal = find_equal_sub_services(specs);
   std::vector<std::size_t> distinct;
   for (std::size_t i = 0; i < specs.size(); ++i) {
+    CHECK(!specs[i].parent_service_index || *specs[i].parent_service_index < i,
+          "{} precedes its parent", specs[i].name);
     if (!equal[i]) distinct.push_back(i);
   }
   const RelevantComponentFinder network(graph);
@@ -285,13 +290,19 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& 
     } else {
       compiled = ServiceFunctionCompiler(plan, network, model).compile(per_route);
     }
+    CHECK(compiled.size() == plan.services.size(), "{} services were compiled", compiled.size());
     for (std::size_t k = 0; k < plan.services.size(); ++k) {
+      const ServiceWiring& spec = specs[plan.services[k]];
+      CHECK(compiled[k].name == spec.name && services[plan.services[k]].name.empty(),
+            "{} is out of order, or in two plans", spec.name);
+      CHECK(plan.builder || !spec.has_load, "gates cannot carry the load of {}", spec.name);
       compiled[k].evaluation_method = plan.method;
       services[plan.services[k]] = std::move(compiled[k]);
     }
   }
   copy_equal_sub_services(specs, equal, services, model);
   for (const CompiledService& service : services) {
+    CHECK(!service.name.empty(), "a service is in no plan");
     model.mark_observed(service.available);
     if (service.available_and_not_overloaded != kNone<SignalId>)
       model.mark_observed(service.available_and_not_overloaded);

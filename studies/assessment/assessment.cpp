@@ -1,11 +1,15 @@
 #include "studies/assessment/assessment.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "engine/base/check.hpp"
+#include "studies/assessment/typical_values.hpp"
+#include "studies/assessment/unseen_causes.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
+#include "studies/rare_events/sampling/branches.hpp"
 
 namespace nines {
 namespace {
@@ -23,24 +27,120 @@ void add_unchecked_assumptions(const Topology& topology, Assessment& assessment)
   }
 }
 
+void add_rare_cause_warnings(const SimulatedDesign& design, Assessment& assessment) {
+  const auto& [topology, system, campaign, outcome, check, typical] = design;
+  if (check && check->rare_event_summary)
+    return warn_of_undersampled_causes(system, campaign, *check, assessment);
+  const bool was_tried = check && check->stop_reason != StopReason::interrupt;
+  if (was_tried && !check->branch_plan)
+    return warn_of_unchecked_causes(design, SamplingWarning::Reason::not_checked, assessment);
+  const bool has_nothing_to_force = was_tried && can_sample_rare_events(system, campaign);
+  if (has_nothing_to_force || samples_rare_events(campaign.sampling) ||
+      campaign.has_legacy_assessment || campaign.measure_options.until_first_outage)
+    return;
+  warn_of_unchecked_causes(design, SamplingWarning::Reason::check_skipped, assessment);
+  allow_for_unseen_data_losses(design, assessment);
+}
+
+void check_interval(const Estimate& e, const std::string& subject) {
+  const double rounding = 1e-6 * e.value;
+  CHECK(!(e.value < 0 || e.low > e.value + rounding || e.high < e.value - rounding),
+        "{}: {} in [{}, {}]", subject, e.value, e.low, e.high);
+}
+
+void check_invariants(const SimulatedDesign& design, const Assessment& assessment) {
+  CHECK(std::ranges::equal(assessment.services, design.system.services, {}, &ServiceEstimates::name,
+                           &CompiledService::name),
+        "estimates of {} services", assessment.services.size());
+  for (const ObjectiveEstimate& o : assessment.objectives) {
+    CHECK(o.has_unchecked_assumptions == assessment.assumption_effects.are_unchecked(),
+          "the verdict on {} ignores the assumptions", key_of(o.kind));
+  }
+  // At a low confidence level, a skewed interval need not contain its mean.
+  if (design.campaign.confidence < 0.9) return;
+  for (const ServiceEstimates& s : assessment.services) check_interval(s.unavailability, s.name);
+  if (const auto lost = total_lost_writes(assessment)) check_interval(*lost, "lost writes");
+  if (assessment.costs) check_interval(assessment.costs->total, "cost");
+}
+
 }  // namespace
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
-  const auto& [topology, system, campaign, outcome, check] = design;
+  const auto& [topology, system, campaign, outcome, check, typical] = design;
   CHECK(!check || check->summary.runs == outcome.summary.runs, "the check is of other runs");
   Assessment assessment{estimate(system, campaign, outcome, detail)};
-  CHECK(outcome.summary.runs == 0 || assessment.services.size() == system.services.size(),
-        "estimates of {} services", assessment.services.size());
   if (topology != nullptr) {
     add_unchecked_assumptions(*topology, assessment);
     warn_of_undersampled_cut_sets(*topology, system, campaign, outcome.summary, assessment);
   }
-  if (check && check->rare_event_summary) {
-    warn_of_undersampled_causes(system, campaign, *check, assessment);
-  } else if (check && !check->branch_plan && check->stop_reason != StopReason::interrupt) {
-    warn_of_unchecked_causes(system, campaign, *check, assessment);
+  if (outcome.summary.runs == 0) return assessment;
+  add_rare_cause_warnings(design, assessment);
+  if (assessment.costs && !campaign.has_legacy_assessment)
+    widen_total_for_its_parts(*assessment.costs);
+  if (topology != nullptr && typical) {
+    add_typical_values(*topology,
+                       {interim_estimates(system, campaign, typical->as_written),
+                        interim_estimates(typical->typical_system, campaign, typical->typical)},
+                       typical->typical.runs, assessment);
   }
+  check_invariants(design, assessment);
   return assessment;
+}
+
+Estimates interim_estimates(const System& system, const Campaign& campaign,
+                            const CampaignOutcome& outcome, EstimateDetail detail) {
+  return estimate(system, campaign, outcome, detail);
+}
+
+Estimates interim_estimates(const System& system, const Campaign& campaign,
+                            const RunsSummary& plain_runs, EstimateDetail detail) {
+  return estimate(system, campaign, plain_runs, detail);
+}
+
+std::pair<Estimates, Estimates> interim_estimates_by_sampler(const System& system,
+                                                             const Campaign& campaign,
+                                                             const CampaignOutcome& outcome) {
+  auto [plain, rare] = estimate_separately(system, campaign, outcome, EstimateDetail::means);
+  return {std::move(plain), std::move(rare)};
+}
+
+bool may_lack_rare_causes(const Assessment& assessment) {
+  const auto may_lack_outages = [](const ServiceEstimates& s) {
+    return !s.parent_service_index && may_underestimate_downtime(s);
+  };
+  const auto may_lack_losses = [](const auto& g) { return !sampling_warnings_of(g).empty(); };
+  return std::ranges::any_of(assessment.services, may_lack_outages) ||
+         std::ranges::any_of(assessment.groups, may_lack_losses);
+}
+
+const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment) {
+  const std::vector<ObjectiveEstimate>& all = assessment.objectives;
+  const auto found = std::ranges::find_if(all, [](const auto& o) { return !is_shown(o); });
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
+  std::vector<NamedEstimate> rows = flatten_estimates(assessment);
+  for (const ObjectiveEstimate& o : assessment.objectives) {
+    const double shown = is_shown(o) && !is_failing_status(objective_status(o)) ? 1.0 : 0.0;
+    rows.push_back({"", "shown:" + key_with_subject(o), {shown, shown, shown}});
+  }
+  const AssumptionEffects& effects = assessment.assumption_effects;
+  std::set<std::string> keys;
+  for (const Assumption& a : effects.assumptions) {
+    const bool is_checked = a.has_typical_values() && !effects.are_unchecked();
+    if (a.has_typical_values() || a.hides_violations)
+      keys.insert(
+          fmt::format("{}:{}", is_checked ? "assumed" : "not_checked", a.idealisation->name));
+  }
+  for (const std::string& key : keys) rows.push_back({"", key, {1.0, 1.0, 1.0}});
+  for (const TypicalServiceFigures& s : effects.services) {
+    rows.push_back({s.service, "typical:downtime_per_year_s", {s.downtime_s.typical, 0.0, kNever}});
+    if (s.lost_writes.typical > 0)
+      rows.push_back(
+          {s.service, "typical:lost_writes_per_year", {s.lost_writes.typical, 0.0, kNever}});
+  }
+  return rows;
 }
 
 }  // namespace nines

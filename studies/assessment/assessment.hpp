@@ -4,19 +4,27 @@
 // `assess` simulates nothing, so it gives the same result wherever the blocks ran. Invariants:
 //  - An assessment with runs has the estimates of every service, in the order of the system.
 //  - It names every assumption of the topology, whether or not its effect was measured.
-//  - No objective is shown to be met while an assumption with typical values is unchecked. Only
-//    `check_assumptions` (run/assumption_check.hpp) lifts that.
+//  - No objective is shown to be met while an assumption with typical values is unchecked.
+//  - Downtime, lost writes and cost are not negative, and lie within their confidence intervals.
+//  - A figure includes the rare causes, allows for their worst case, or has a warning.
 #pragma once
 
 #include <optional>
 
 #include "studies/assessment/assumption_effects.hpp"
-#include "studies/estimate/estimates.hpp"
+#include "studies/estimate/named_estimates.hpp"
 
 namespace nines {
 
 struct Assessment : Estimates {
   AssumptionEffects assumption_effects = {};
+};
+
+/// The first plain runs of a design, as written and with typical values.
+struct TypicalRunSums {
+  const RunsSummary& as_written;
+  const RunsSummary& typical;
+  const System& typical_system;
 };
 
 /// A design, and the merged blocks that were simulated of it.
@@ -27,8 +35,31 @@ struct SimulatedDesign {
   const CampaignOutcome& outcome;
   /// The result of `check_for_rare_causes`. It adds warnings, and changes no estimate.
   std::optional<CampaignOutcome> rare_cause_check = {};
+  std::optional<TypicalRunSums> typical_runs = {};
 };
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail = EstimateDetail::all);
+
+/// Returns the figures of `assess` without its caveats, to decide what to simulate next. No output
+/// takes this type.
+Estimates interim_estimates(const System& system, const Campaign& campaign,
+                            const CampaignOutcome& outcome,
+                            EstimateDetail detail = EstimateDetail::means);
+Estimates interim_estimates(const System& system, const Campaign& campaign,
+                            const RunsSummary& plain_runs,
+                            EstimateDetail detail = EstimateDetail::means);
+/// Returns those of the plain runs, then those of rare-event sampling.
+std::pair<Estimates, Estimates> interim_estimates_by_sampler(const System& system,
+                                                             const Campaign& campaign,
+                                                             const CampaignOutcome& outcome);
+
+/// True if a confidence interval of a top-level service or a group may be too narrow.
+bool may_lack_rare_causes(const Assessment& assessment);
+
+/// Returns an objective that passes but is not shown to be met, or null.
+const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment);
+
+/// Returns the rows of `flatten_estimates`, followed by the strict verdicts and the assumptions.
+std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment);
 
 }  // namespace nines

@@ -161,7 +161,7 @@ void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
   const DesignFile design = chosen_design_file(options, loaded, result.chosen_index, is_undecided);
   fmt::print("{}", options.output.json ? report::plan_json(loaded, result, purchase, design.path)
                    : options.output.csv
-                       ? report::plan_csv(loaded, result)
+                       ? report::plan_csv(loaded, result, purchase)
                        : report::plan_text(loaded, result, purchase,
                                            report::AnsiStyle(options.output), elapsed_s));
   if (result.is_conclusive && !purchase.is_conclusive) {
@@ -210,7 +210,7 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
                             p.total_designs, report::format_integer(p.runs)),
                 {});
   });
-  scheduler.assess_all_finalists();
+  scheduler.assess_listed_designs();
   if (options.store_path.empty()) {
     run_blocks(scheduler, *loaded, designs);
   } else {

@@ -181,8 +181,7 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   campaign.distribution_form = distribution_form_for(options.force_exponential);
   campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
-  campaign.checks_assumptions = !options.output.csv && !options.output.dataframe_csv;
-  if (parse_required_pass_fraction(options)) campaign.checks_assumptions = true;
+  campaign.checks_assumptions = true;
   campaign.interrupted = &interrupt_flag();
   if (!options.run_ending_event.empty()) {
     if (options.run_ending_event != "first-outage") {

@@ -137,7 +137,10 @@ int execute_export(const StoreCommandOptions& options) {
   const Store store = current.open_archive(options.result_archive_number);
   report::check_output_path(options.output_path, store_and_study_paths(store));
   LoadedStudy loaded = load_stored_study(store);
-  if (options.recompute) loaded.study->campaign.splits_frequent_and_rare_impact = true;
+  if (options.recompute) {
+    loaded.study->campaign.splits_frequent_and_rare_impact = true;
+    loaded.study->campaign.has_legacy_assessment = false;
+  }
   if (options.design_number != 0) {
     if (options.design_number > loaded.study->designs.size()) {
       throw report::UsageError(fmt::format("--design is {}; the study has {}",

@@ -63,9 +63,17 @@ struct Campaign {
   bool stops_despite_undersampling = false;
   /// See rare_events/tail_splice.hpp. False only for a study that an older release finished.
   bool splits_frequent_and_rare_impact = true;
+  /// Set for a study that an older release finished, so that its exports do not change. It then has
+  /// no allowance for unseen data losses or differences, no runs with typical values, and no marks.
+  bool has_legacy_assessment = false;
   /// Blocks of runs of rare-event sampling; 0: as many as needed.
   std::uint64_t rare_event_blocks = 0;
+  /// Tunes the branches for half as long, and tries every rare cause in fewer runs. For the many
+  /// variants of a review.
+  bool has_brief_rare_event_sampling = false;
   double confidence = 0.95;
+  /// Set by a plan: the share of runs that must meet an RTO or RPO, also with typical values.
+  double required_share_for_recovery = 0.0;
   std::optional<double> time_limit_s;
   SimdWidth simd_width = SimdWidth::automatic;
   /// Whether `simulate` uses the distributions as written, or exponential ones of the same means.

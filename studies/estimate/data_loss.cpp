@@ -129,4 +129,13 @@ ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstim
   return loss;
 }
 
+bool may_destroy_data(const CompiledGroup& group) {
+  for (const CompiledGroup::Member& member : group.members) {
+    for (const CompiledComponent* leaf : leaf_components(member)) {
+      if (!leaf->data_loss_modes.empty()) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace nines

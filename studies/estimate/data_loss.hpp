@@ -52,4 +52,7 @@ struct ServiceDataLoss {
 };
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service);
 
+/// True if a failure can destroy the data of a member.
+bool may_destroy_data(const CompiledGroup& group);
+
 }  // namespace nines

@@ -19,8 +19,8 @@ constexpr double kWarningSafetyFactor = 3.0;
 }  // namespace
 
 const char* name_of(SamplingWarning::Reason reason) {
-  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement", "cut_short",
-                              "not_checked"};
+  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement",
+                              "cut_short",    "not_checked", "check_skipped"};
   return kNames.at(static_cast<std::size_t>(reason));
 }
 
@@ -56,6 +56,7 @@ std::optional<double> runs_per_outage(const ServiceEstimates& s) {
 double undersampling_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value) {
   double margin = 0.0;
   for (const SamplingWarning& warning : warnings) {
+    if (warning.reason == SamplingWarning::Reason::check_skipped) continue;
     // For the other reasons, the upper limit already includes the missed impact.
     const bool is_in_limit = warning.reason != SamplingWarning::Reason::undersampled &&
                              warning.reason != SamplingWarning::Reason::not_checked;

@@ -49,6 +49,9 @@ struct SamplingWarning {
                    ///< impact
     /// The check of plain runs was too slow; the cause's worst case exceeds the upper limit.
     not_checked,
+    /// No check was made, and some worst case exceeds the upper limit. It names no cause, and gives
+    /// no margin: most such worst cases never happen.
+    check_skipped,
   };
   std::vector<Cause> causes;  ///< one cause, or overlapping failures
   double mean_time_between_occurrences_s = 0.0;
@@ -66,6 +69,8 @@ struct MissedByPlainRuns {
   double beyond_worst_run = 0.0;  ///< from events that are larger than any that the runs saw
   double standard_error = 0.0;    ///< of `beyond_worst_run`
   double of_rare_causes = 0.0;    ///< negative if the runs happened to see too much of them
+  /// What one more run like the worst would add to the mean; 0 in a legacy assessment.
+  double of_another_worst_run = 0.0;
 };
 
 /// Losses of acknowledged writes in a group. Without a write rate, only their frequency and their
@@ -290,6 +295,7 @@ struct ObjectiveEstimate : Objective {
   /// The topology has ideal defaults, and was not simulated with typical values in their place.
   bool has_unchecked_assumptions = false;
   std::shared_ptr<const ObjectiveEstimate> with_typical_values = {};
+  double share_required_by_plan = 0.0;  ///< see `Campaign::required_share_for_recovery`
   /// No run misses the objective, and an assumption without a typical value may be the reason.
   bool has_unsimulated_violations = false;
 

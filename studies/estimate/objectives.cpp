@@ -170,9 +170,13 @@ bool hides_violations_of(const Assumption& assumption, const Objective& objectiv
 }
 
 bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share) {
-  const ObjectiveStatus status = objective_status(objective, required_share);
-  return objective.with_typical_values && !is_failing_status(status) &&
-         objective_status(*objective.with_typical_values, required_share) > status;
+  const auto gets_worse = [&](double share) {
+    const ObjectiveStatus status = objective_status(objective, share);
+    return objective.with_typical_values && !is_failing_status(status) &&
+           objective_status(*objective.with_typical_values, share) > status;
+  };
+  return gets_worse(required_share) ||
+         gets_worse(std::max(required_share, objective.share_required_by_plan));
 }
 
 bool is_shown(const ObjectiveEstimate& objective, double required_share) {
@@ -202,6 +206,8 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     objectives.back().has_too_few_runs =
         campaign.sampling == Sampling::as_needed &&
         summary.runs < std::min<std::uint64_t>(kRunsPerBlock, campaign.runs);
+    if (objective->kind == rto || objective->is_rpo())
+      objectives.back().share_required_by_plan = campaign.required_share_for_recovery;
     evaluate_objective_means(campaign, services, objectives.back());
     if (objective->window_s)
       return judge_per_window(campaign, summary, services, objectives.back());

@@ -48,4 +48,9 @@ bool is_shown(const ObjectiveEstimate& objective,
 const char* strict_verdict_name(const ObjectiveEstimate& objective,
                                 double required_share = kDefaultRequiredShareOfRuns);
 
+/// Returns "rto_s", or "rto_s:shop" for the objective of one service.
+inline std::string key_with_subject(const Objective& objective) {
+  return key_of(objective.kind) + (objective.subject.empty() ? "" : ":" + objective.subject);
+}
+
 }  // namespace nines

@@ -6,9 +6,10 @@ namespace nines {
 
 // One design.
 inline constexpr double kInitialPlainCpuBudget_s = 1.2;  ///< plain runs before rare-event sampling
-inline constexpr double kMaxPlainCpu_s = 5.0;          ///< more plain runs than the default number
-inline constexpr double kMaxDefaultPlainCpu_s = 20.0;  ///< if rare-event sampling does not apply
-inline constexpr double kFlappingCpuBudget_s = 0.8;    ///< the few runs of a model that flaps
+inline constexpr double kMaxPlainCpu_s = 5.0;           ///< more plain runs than the default number
+inline constexpr double kMaxDefaultPlainCpu_s = 20.0;   ///< if rare-event sampling does not apply
+inline constexpr double kFlappingCpuBudget_s = 0.8;     ///< the few runs of a model that flaps
+inline constexpr double kTypicalRunsCpuBudget_s = 0.3;  ///< with typical values, in a study
 
 // Its rare-event sampling.
 inline constexpr double kMinRareEventCpu_s = 0.08;
@@ -33,7 +34,7 @@ inline constexpr double kWarmUpSearchCpuBudget_s = 20.0;  ///< the warm-ups of a
 // Comparisons and reviews.
 inline constexpr double kImportComparisonCpuBudget_s = 16.0;
 inline constexpr double kRegressionCheckCpuBudget_s = 60.0;
-inline constexpr double kReviewCpuBudget_s = 20.0;
+inline constexpr double kReviewCpuBudget_s = 14.0;
 inline constexpr double kLargeReviewCpuBudget_s = 90.0;  ///< if variants would get too few runs
 
 // Plans.

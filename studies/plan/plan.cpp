@@ -7,13 +7,13 @@
 #include <fmt/format.h>
 
 #include "engine/statistics/confidence_interval.hpp"
+#include "studies/assessment/assessment.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/study/definition/bounds.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
@@ -182,7 +182,7 @@ class ConfidenceIntervalBoundChecker {
     Campaign adjusted = design.campaign;
     adjusted.confidence = 1.0 - 2.0 * error_probability_;
     return estimates_.emplace(
-        estimate(*design.system, adjusted, design_result_.outcome(), EstimateDetail::means));
+        interim_estimates(*design.system, adjusted, design_result_.outcome()));
   }
 
  private:
@@ -227,7 +227,8 @@ void PlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> b
     design.result->add_block(block);
     design.cached_cost_intervals.clear();
   }
-  if (has_pending_blocks() || is_decided_) return;
+  if (has_pending_blocks()) return;
+  if (is_decided_) return request_blocks_for_assessment();
   process_completed_round();
   if (!on_progress_) return;
   PlanProgress progress;
@@ -259,11 +260,14 @@ void PlanScheduler::process_completed_round() {
     design->mean_cost_per_year = design->estimate_cost_per_year();
     if (design->verdict == DesignVerdict::undecided) decide_feasibility(*design);
   }
+  if (std::ranges::none_of(design_states_, &DesignState::is_contender)) {
+    for (const auto& design : design_states_) design->is_set_aside = false;
+  }
   // The runs may have missed rare, long outages, so check the cheapest feasible design with
   // rare-event sampling before it eliminates other designs.
   DesignState* best = nullptr;
   for (const auto& design : design_states_) {
-    if (design->verdict == DesignVerdict::feasible &&
+    if (design->may_eliminate_others() &&
         (best == nullptr || design->mean_cost_per_year < best->mean_cost_per_year))
       best = design.get();
   }
@@ -297,7 +301,7 @@ bool PlanScheduler::start_rare_event_check(DesignState& design) {
 /// its downtime or data loss. Returns true if it switched.
 bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
   DesignResultAccumulator& result = *design.result;
-  const auto& [topology, system, campaign, warm_up] = result.compiled_design();
+  const auto& [topology, system, campaign, warm_up, overload_effect] = result.compiled_design();
   if (!samples_rare_events(campaign.sampling) || result.has_started_rare_event_check() ||
       design.plain_monte_carlo_suffices)
     return false;
@@ -527,7 +531,7 @@ Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
   Campaign adjusted = compiled.campaign;
   adjusted.confidence = 1.0 - 2.0 * error_probability;
   const System& system = *compiled.system;
-  const Estimates estimates = estimate(system, adjusted, result->outcome(), EstimateDetail::means);
+  const Estimates estimates = interim_estimates(system, adjusted, result->outcome());
   if (!estimates.costs) return cached->second = {0.0, 0.0, 0.0};
   const CostEstimates& costs = *estimates.costs;
   cached->second = costs.total;
@@ -547,7 +551,7 @@ void PlanScheduler::eliminate_costlier_designs() {
   for (const auto& a : design_states_) {
     if (!a->is_contender()) continue;
     for (const auto& b : design_states_) {
-      if (a == b || b->verdict != DesignVerdict::feasible || may_be_cheaper(*a, *b)) continue;
+      if (a == b || !b->may_eliminate_others() || may_be_cheaper(*a, *b)) continue;
       a->verdict = DesignVerdict::costs_more;
       break;
     }
@@ -603,7 +607,7 @@ void PlanScheduler::schedule_next_round() {
   is_decided_ = true;
   hit_run_limit_ = !at_run_limit.empty() || !others.empty();
   chosen_index_ = cheapest != nullptr ? cheapest->design_index : best_design_so_far();
-  if (assesses_finalists_) request_blocks_for_assessment();
+  request_blocks_for_assessment();
 }
 
 /// Returns the cheapest remaining design whose point estimates meet the objectives, or nullopt.

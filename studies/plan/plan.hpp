@@ -76,6 +76,12 @@ struct DesignAssessment {
   std::optional<double> yearly_cost_above_chosen_design;
   std::optional<OverloadCause> overload_cause;  ///< set if overload causes most of the downtime
   std::string missed_objective;                 ///< a key such as "rto_s"; empty if none is known
+  /// False if an objective passes, but is not shown to be met; see `is_shown`.
+  bool are_objectives_shown = true;
+  /// False if the design is undecided, or if rare causes that were not sampled may make it miss.
+  bool has_enough_runs = true;
+  bool is_set_aside = false;  ///< see `SearchSummary::designs_not_shown`
+  bool is_listed = false;     ///< chosen, one of few designs, on the Pareto front, or a near miss
   bool is_pareto_optimal = false;  ///< no other design is estimated cheaper and more available
 };
 
@@ -130,10 +136,9 @@ class PlanScheduler final : public RunBlockScheduler {
   void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
   bool is_done() const override { return is_decided_ && !has_pending_blocks(); }
 
-  /// Asks for the figures of all finalists of a search, not only for the choice. Once that is made,
-  /// designs that dropped out early get more runs and rare-event sampling. Call it before any
-  /// block.
-  void assess_all_finalists() { assesses_finalists_ = designs_.study().search.has_value(); }
+  /// Asks for the figures and verdicts of the designs that reports list, not only for the choice.
+  /// Once that is made, they get rare-event sampling and typical values. Call it before any block.
+  void assess_listed_designs() { assesses_listed_designs_ = true; }
 
   PlanResult result() const;
   /// Returns the per-run variance of the first service's unavailability, from the blocks so far.
@@ -177,7 +182,7 @@ class PlanScheduler final : public RunBlockScheduler {
   double cost_tolerance_per_year_ = 0.0;  ///< yearly costs that differ by less count as equal
   double cpu_time_s_ = 0.0;               ///< estimated, as of the last round
   bool is_decided_ = false;
-  bool assesses_finalists_ = false;
+  bool assesses_listed_designs_ = false;
   bool hit_run_limit_ = false;
   std::optional<std::size_t> chosen_index_;
 };

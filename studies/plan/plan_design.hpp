@@ -25,14 +25,18 @@ struct PlanScheduler::DesignState {
   double unavailability = 0.0;   ///< the worst service's mean over the blocks so far
   std::string missed_objective;  ///< key of the objective that made the design infeasible
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
+  bool is_set_aside = false;  ///< it may be chosen only if no other design is feasible
+  bool is_assessed = false;   ///< its blocks for the report have been requested
 
   bool is_valid() const { return result != nullptr; }
   void mark_infeasible(const std::string& measure) {
     verdict = DesignVerdict::infeasible, missed_objective = measure;
   }
   bool is_contender() const {
-    return verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible;
+    return !is_set_aside &&
+           (verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible);
   }
+  bool may_eliminate_others() const { return !is_set_aside && verdict == DesignVerdict::feasible; }
   bool is_below_run_limit() const { return result->merged_block_count() < result->max_blocks(); }
   /// Returns the confidence interval of the yearly cost, with this error probability on each side.
   Estimate cost_interval(double error_probability);

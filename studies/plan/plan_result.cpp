@@ -2,11 +2,12 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
+#include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/study/definition/bounds.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
@@ -126,6 +127,23 @@ void mark_pareto_front(std::vector<DesignAssessment>& designs) {
   }
 }
 
+/// A near miss is one of the most available infeasible designs that cost less than the chosen one.
+void mark_listed_designs(const Study& study, PlanResult& result) {
+  constexpr std::size_t kMaxDesignsToListAll = 12;
+  constexpr std::size_t kMaxNearMisses = 3;
+  const double chosen_cost =
+      result.chosen_index ? result.designs[*result.chosen_index].cost_per_year : kNever;
+  std::vector<DesignAssessment*> misses;
+  for (DesignAssessment& d : result.designs) {
+    d.is_listed = study.search || result.designs.size() <= kMaxDesignsToListAll ||
+                  d.is_pareto_optimal || result.chosen_index == d.design_index;
+    const bool is_miss = d.verdict == DesignVerdict::infeasible && d.runs > 0;
+    if (is_miss && !d.is_listed && d.cost_per_year < chosen_cost) misses.push_back(&d);
+  }
+  sort_stably(misses, {}, &DesignAssessment::unavailability);
+  for (DesignAssessment* const d : first_n(misses, kMaxNearMisses)) d->is_listed = true;
+}
+
 }  // namespace
 
 std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
@@ -157,19 +175,28 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
   return results;
 }
 
+/// Rare causes can put other designs on the Pareto front, so this is repeated until none is new.
 void PlanScheduler::request_blocks_for_assessment() {
   constexpr double kMaxGrowthOfScreeningRuns = 4.0;
-  constexpr std::uint32_t kMinRareEventBlocks = 4;
+  constexpr std::uint32_t kMinRareEventBlocks = 2;
+  const auto is_left = [](const auto& design) {
+    return design->is_valid() && !design->is_assessed;
+  };
+  if (!assesses_listed_designs_ || std::ranges::none_of(design_states_, is_left)) return;
+  const PlanResult so_far = result();
   for (const auto& design : design_states_) {
-    if (!design->is_valid()) continue;
+    if (!is_left(design) || !so_far.designs[design->design_index].is_listed) continue;
+    design->is_assessed = true;
     DesignResultAccumulator& result = *design->result;
+    if (design->verdict != DesignVerdict::infeasible) result.request_typical_runs();
     const CompiledDesign& compiled = result.compiled_design();
     if (!samples_rare_events(compiled.campaign.sampling)) continue;
+    result.request_rare_event_check(kMinRareEventBlocks);
+    if (!designs_.study().search) continue;
     const double affordable_blocks = result.merged_block_count() * kFinalistCpuBudget_s /
                                      estimated_cpu_s(*compiled.system, result.summary());
     result.request_blocks_up_to(static_cast<std::uint32_t>(
         std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
-    result.request_rare_event_check(kMinRareEventBlocks);
   }
 }
 
@@ -183,8 +210,15 @@ double PlanScheduler::assessed_cost_difference(const DesignAssessment& design,
     return DesignResultView{*result.compiled_design().system, d.estimates, blocks};
   };
   BlockMeanSeries chosen_blocks, design_blocks;
-  for (const DesignDifference& d : compute_measure_differences(
-           view_of(chosen, chosen_blocks), view_of(design, design_blocks), settings_.confidence)) {
+  const DesignResultView baseline = view_of(chosen, chosen_blocks);
+  const DesignResultView alternative = view_of(design, design_blocks);
+  // Designs that differ only in price have equal blocks, though not equally many.
+  const auto& a = chosen_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
+  const auto& b = design_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
+  if (const auto [i, j] = std::ranges::mismatch(a, b); i == a.end() || j == b.end())
+    return fixed_cost_per_year(alternative.system) - fixed_cost_per_year(baseline.system);
+  for (const DesignDifference& d :
+       compute_measure_differences(baseline, alternative, settings_.confidence)) {
     if (d.measure == ComparedMeasure::cost_per_year) return d.difference.value;
   }
   return design.cost_per_year - chosen.cost_per_year;
@@ -200,10 +234,16 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   const DesignResultAccumulator& result = *design.result;
   const CompiledDesign& compiled = result.compiled_design();
   assessment.runs = result.summary().runs;
-  assessment.estimates = assess(result.simulated_design(), EstimateDetail::with_causes);
+  assessment.estimates = result.assessment(EstimateDetail::with_causes);
+  assessment.has_enough_runs = design.verdict != DesignVerdict::undecided &&
+                               (are_all_rare_causes_covered(result.outcome()) ||
+                                !may_lack_rare_causes(assessment.estimates));
+  assessment.is_set_aside = design.is_set_aside;
+  assessment.are_objectives_shown =
+      !design.is_set_aside && find_objective_not_shown(assessment.estimates) == nullptr;
   const std::optional<CostEstimates>& costs = assessment.estimates.costs;
   assessment.cost_per_year =
-      assesses_finalists_ && costs ? costs->total.value : design.estimate_cost_per_year();
+      design.is_assessed && costs ? costs->total.value : design.estimate_cost_per_year();
   for (const ServiceEstimates& s : assessment.estimates.services) {
     if (s.parent_service_index) continue;
     assessment.unavailability = std::max(assessment.unavailability, s.unavailability.value);
@@ -240,7 +280,7 @@ PlanResult PlanScheduler::result() const {
     const DesignAssessment& chosen = result.designs[*result.chosen_index];
     // Pairing would add the noise of outages that a far more available finalist does not have.
     double extra_cost = assessment.cost_per_year - chosen.cost_per_year;
-    if (!assesses_finalists_) {
+    if (!design_states_[assessment.design_index]->is_assessed) {
       extra_cost = yearly_cost_difference(*design_states_[assessment.design_index],
                                           *design_states_[chosen.design_index]);
     } else if (assessment.unavailability >= 0.5 * chosen.unavailability) {
@@ -250,6 +290,7 @@ PlanResult PlanScheduler::result() const {
     assessment.cost_per_year = chosen.cost_per_year + extra_cost;
   }
   mark_pareto_front(result.designs);
+  mark_listed_designs(designs_.study(), result);
   return result;
 }
 

@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/design_cache.hpp"
@@ -57,6 +58,8 @@ double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& res
 double PlanScheduler::add_design(std::size_t d, std::string& currency) {
   DesignState& design = *design_states_.emplace_back(std::make_unique<DesignState>());
   design.design_index = d;
+  const std::optional<SearchSummary>& search = designs_.study().search;
+  design.is_set_aside = search && contains(search->designs_not_shown, d);
   double constraints = 0.0;
   try {
     design.result =

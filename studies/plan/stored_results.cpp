@@ -4,6 +4,7 @@
 
 #include "studies/plan/plan_store.hpp"
 #include "studies/study/resume.hpp"
+#include "studies/study/study_estimates.hpp"
 
 namespace nines {
 namespace {
@@ -38,7 +39,7 @@ std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& desig
     });
   }
   if (result.summary().runs == 0) return {};
-  return flatten_estimates(result.estimates());
+  return rows_to_store(designs, result);
 }
 
 StoredResults read_plan_results(Store& store) {
@@ -48,6 +49,7 @@ StoredResults read_plan_results(Store& store) {
   StoredResults results{std::make_shared<const LoadedStudy>(std::move(loaded))};
   DesignCache designs(*results.loaded);
   PlanScheduler plan(designs, nullptr);
+  if (!results.loaded->texts.has_legacy_assessment) plan.assess_listed_designs();
   ResumablePlanScheduler(plan, designs, store).next_assignment(1);  // replays the stored blocks
   using Status = StoredResults::Status;
   results.statuses.resize(designs.size());

@@ -33,18 +33,6 @@ std::vector<std::size_t> designs_to_compare(const PurchaseAnalysis& purchase, st
   return indices;
 }
 
-/// Widens a paired confidence interval to allow for unobserved outages, as each design's own
-/// interval does. Common random numbers cancel only the uncertainty that both designs share.
-Estimate widen_for_unobserved_outages(const DesignDifference& d) {
-  Estimate wider = d.difference;
-  const double extra_upper_width =
-      (d.alternative.high - d.alternative.value) - (d.baseline.high - d.baseline.value);
-  if (std::isnan(extra_upper_width)) return wider;
-  wider.high = std::max(wider.high, wider.value + extra_upper_width);
-  wider.low = std::min(wider.low, wider.value + extra_upper_width);
-  return wider;
-}
-
 void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedDesign compared,
                                      CandidateDesign& design) {
   const CompiledDesign& compiled = *design.compiled;
@@ -61,13 +49,12 @@ void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedD
   for (const DesignDifference& d : compared.differences) {
     if (d.measure == ComparedMeasure::unavailability &&
         d.service == purchase.reported_service_name) {
-      design.downtime_vs_best_s = map_increasing(widen_for_unobserved_outages(d),
-                                                 [](double share) { return share * kYear_s; });
+      design.downtime_vs_best_s =
+          map_increasing(d.difference, [](double share) { return share * kYear_s; });
       design.priced_downtime_vs_best_s = design.downtime_vs_best_s;
     } else if (d.measure == ComparedMeasure::cost_per_year) {
-      design.cost_vs_best = map_increasing(widen_for_unobserved_outages(d), [&](double x) {
-        return x * purchase.asset_lifetime_s / kYear_s;
-      });
+      design.cost_vs_best = map_increasing(
+          d.difference, [&](double x) { return x * purchase.asset_lifetime_s / kYear_s; });
     }
   }
 }

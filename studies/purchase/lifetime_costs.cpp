@@ -68,6 +68,7 @@ ObjectiveCompliance compliance_of(const PurchaseAnalysis& purchase, const Candid
       exceeds_downtime_budget(purchase, design)) {
     return ObjectiveCompliance::misses;
   }
+  if (assessment.is_set_aside) return ObjectiveCompliance::inconclusive;
   if (assessment.verdict == DesignVerdict::feasible) return ObjectiveCompliance::meets;
   bool all_meet = true;
   for (const ObjectiveResult& o : assessment.objectives) {

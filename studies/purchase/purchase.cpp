@@ -194,9 +194,7 @@ const Assessment& PurchaseAnalysis::checked_assessment() const {
 
 const ObjectiveEstimate* PurchaseAnalysis::objective_not_shown() const {
   if (!chosen_or_closest_design_index) return nullptr;
-  const std::vector<ObjectiveEstimate>& all = checked_assessment().objectives;
-  const auto found = std::ranges::find_if(all, [](const auto& o) { return !is_shown(o); });
-  return found == all.end() ? nullptr : &*found;
+  return find_objective_not_shown(checked_assessment());
 }
 
 const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
@@ -266,6 +264,7 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
   CandidateDesign candidate{
       .assessment = {}, .compiled = std::move(design), .was_resimulated = true};
   candidate.assessment.runs = summary.runs;
+  candidate.assessment.are_objectives_shown = find_objective_not_shown(estimates) == nullptr;
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
     if (objective_status(o) == ObjectiveStatus::missed_by_requests) {
@@ -311,7 +310,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
         PurchaseAnalysisOptions::Stage::plan,
         1.0 - static_cast<double>(p.remaining_designs) / static_cast<double>(p.total_designs));
   });
-  scheduler.assess_all_finalists();
+  scheduler.assess_listed_designs();
   run_on_threads(scheduler, designs, options.threads,
                  options.interrupted != nullptr ? *options.interrupted : never_interrupted);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());

@@ -104,6 +104,15 @@ struct CandidateDesign {
   std::optional<LongestOutages> longest_outages = {};  ///< unset unless `was_resimulated`
 
   bool has_estimates() const { return compiled != nullptr; }
+  /// True if the design may pass as modelled, but an objective rests on an assumption.
+  bool is_not_shown() const {
+    return compliance != ObjectiveCompliance::misses && !assessment.are_objectives_shown;
+  }
+  const char* strict_verdict_name() const {
+    if (compliance == ObjectiveCompliance::misses) return "missed";
+    const bool is_met = compliance == ObjectiveCompliance::meets && assessment.has_enough_runs;
+    return is_met && !is_not_shown() ? "met" : "not_shown";
+  }
   /// Returns the sum over all groups; nullopt if no replicated group has a write rate.
   std::optional<Estimate> lost_writes_per_year() const {
     return total_lost_writes(assessment.estimates);

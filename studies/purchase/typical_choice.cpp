@@ -27,14 +27,18 @@ bool typical_values_do_harm(const Assessment& estimates) {
 void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                       const PurchaseAnalysisOptions& options) {
   if (!purchase.chosen_index || !loaded.study) return;
-  const CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
+  CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
   const LazilyCompiledTopology& topology = *chosen.compiled->topology;
   Campaign campaign = chosen.compiled->campaign;
   campaign.threads = options.threads;
   campaign.interrupted = options.interrupted;
   TypicalChoice& typical =
       purchase.typical_choice.emplace(TypicalChoice{chosen.assessment.estimates});
-  check_assumptions(topology, campaign, chosen.assessment.runs, typical.estimates);
+  // The check repeats a quarter of the runs. It must not have fewer than the plan's own check.
+  const std::uint64_t runs =
+      std::max(chosen.assessment.runs, 4 * typical.estimates.assumption_effects.runs);
+  check_assumptions(topology, campaign, runs, typical.estimates);
+  chosen.assessment.are_objectives_shown = purchase.objective_not_shown() == nullptr;
   // Typical values only make designs worse, so a design that they leave alone still wins.
   if (!typical_values_do_harm(typical.estimates)) return;
   LoadedStudy study = loaded;

@@ -180,13 +180,12 @@ class PyTopology {
       CampaignResult result = simulate(topology(), campaign);
       PyResults results;
       results.runs = result.outcome.summary.runs;
-      results.estimates = flatten_estimates(result.estimates);
+      results.estimates = flatten_assessment(result.estimates);
       for (const CompiledService& service : topology().system().services) {
         results.service_names.push_back(service.name);
       }
       for (const ObjectiveEstimate& o : result.estimates.objectives) {
-        results.verdicts[key_of(o.kind) + (o.subject.empty() ? "" : ":" + o.subject)] =
-            strict_verdict_name(o);
+        results.verdicts[key_with_subject(o)] = strict_verdict_name(o);
       }
       results.assumed =
           report::assumed_text(report::Localiser(report::Language::english), result.estimates);

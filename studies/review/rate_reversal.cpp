@@ -5,7 +5,6 @@
 #include <string>
 
 #include "studies/estimate/failed_requests.hpp"
-#include "studies/run/run_campaign.hpp"
 #include "studies/uncertainty/cause_scaling.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -55,46 +54,19 @@ class VariantCauses {
   CauseScaling scaling_;
 };
 
-using CausesByVariant = std::map<VariantRuns::VariantId, VariantCauses>;
-
-/// Simulates the same first runs of each variant again, now with causes. Empty if interrupted.
-CausesByVariant simulate_causes(const VariantRuns& runs, const std::vector<ComparedAdvice>& advice,
-                                std::size_t entry, const ReviewOptions& options,
-                                double cpu_budget_s) {
-  Campaign campaign;
-  campaign.seed = options.seed;
-  campaign.threads = options.threads;
-  campaign.interrupted = options.interrupted;
-  const double affordable_runs = cpu_budget_s / static_cast<double>(advice.size() + 1) /
-                                 runs.cpu_per_run_s(VariantRuns::kOriginal);
-  campaign.runs =
-      std::min(runs.runs(VariantRuns::kOriginal), 2 + static_cast<std::uint64_t>(affordable_runs));
-  CausesByVariant causes;
-  for (const ComparedAdvice& each : advice) {
-    for (const VariantRuns::VariantId id : {each.variants.before, each.variants.after}) {
-      if (causes.contains(id)) continue;
-      const System& system = runs.topology(id).system();
-      const RunsSummary summary = run_campaign(system, campaign).summary;
-      if (summary.runs < campaign.runs) return {};
-      const Estimates estimates = estimate(system, campaign, summary, EstimateDetail::with_causes);
-      causes.try_emplace(id, runs.topology(id), campaign,
-                         *std::ranges::find(estimates.services, runs.entry_names()[entry],
-                                            &ServiceEstimates::name));
-    }
-  }
-  return causes;
-}
-
 }  // namespace
 
-std::optional<RateReversal> find_rate_reversal(const VariantRuns& runs,
+std::optional<RateReversal> find_rate_reversal(const ChangeTrials& trials,
                                                const std::vector<ComparedAdvice>& advice,
-                                               std::size_t entry, const ReviewOptions& options,
-                                               double cpu_budget_s) {
+                                               std::size_t entry) {
   if (advice.size() < 2) return std::nullopt;
-  const CausesByVariant causes = simulate_causes(runs, advice, entry, options, cpu_budget_s);
-  if (causes.empty()) return std::nullopt;
-  const Topology& original = runs.topology(VariantRuns::kOriginal);
+  const Campaign campaign;
+  std::map<VariantId, VariantCauses> causes;
+  for (const ComparedAdvice& each : advice) {
+    for (const VariantId id : {each.variants.before, each.variants.after})
+      causes.try_emplace(id, trials.topology(id), campaign, trials.service(id, entry));
+  }
+  const Topology& original = trials.topology(kOriginalVariant);
   std::optional<RateReversal> clearest;
   double largest_ratio = kClearlyLargerSaving;
   for (const NumericModelInput& input : original.resolved_document->inputs) {
@@ -107,7 +79,7 @@ std::optional<RateReversal> find_rate_reversal(const VariantRuns& runs,
       const double factor = value / range->nominal;
       const auto saving_s = [&](const ComparedAdvice& each) {
         const auto [before, after] = each.variants;
-        return runs.saved_s(before, after, entry).value +
+        return trials.savings(each.variants).failed_s[entry].value +
                causes.at(before).growth_s(input.key_path, factor) -
                causes.at(after).growth_s(input.key_path, factor);
       };

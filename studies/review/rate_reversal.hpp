@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "studies/review/refinement.hpp"
+#include "studies/review/change_trials.hpp"
 
 namespace nines {
 
@@ -15,10 +15,8 @@ struct ComparedAdvice {
 };
 
 /// Returns the clearest case in which another of `advice` saves `entry` more than the first does.
-/// Takes about `cpu_budget_s` of estimated CPU time.
-std::optional<RateReversal> find_rate_reversal(const VariantRuns& runs,
+std::optional<RateReversal> find_rate_reversal(const ChangeTrials& trials,
                                                const std::vector<ComparedAdvice>& advice,
-                                               std::size_t entry, const ReviewOptions& options,
-                                               double cpu_budget_s);
+                                               std::size_t entry);
 
 }  // namespace nines

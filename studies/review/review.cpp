@@ -9,24 +9,15 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/estimate/work_budgets.hpp"
+#include "studies/review/change_trials.hpp"
 #include "studies/review/rate_reversal.hpp"
-#include "studies/review/refinement.hpp"
-#include "studies/review/variant_runs.hpp"
 
 namespace nines {
 namespace {
 
-// The budget grows, up to `kLargeReviewCpuBudget_s`, until each variant can get this many runs.
-constexpr double kWantedRunsOfLargeVariant = 96.0;
 constexpr double kBudgetShareOfSingleChanges = 0.7;
 constexpr double kBudgetShareOfLikeChanges = 0.1;
 constexpr double kShareOfRestPerCombination = 0.3;
-// Changes that protect data get a further share of the budget.
-constexpr double kBudgetShareOfDataChanges = 0.3;
-constexpr double kBudgetShareOfRateCheck = 0.03;
-constexpr double kMinRunsOfDataChange = 64.0;
-constexpr double kMaxRunsOfDataChange = 4'000.0;
 
 /// Returns the changes that `change` follows, first to last. Ignores unknown ids and cycles.
 std::vector<CandidateChange> prerequisites_of(const CandidateChange& change,
@@ -59,10 +50,7 @@ class Reviewer {
  public:
   Reviewer(const ImportResult& imported, const ReviewOptions& options,
            const OnReviewProgress& on_progress)
-      : imported_(imported),
-        options_(options),
-        on_progress_(on_progress),
-        runs_(imported, options, [this] { report_progress(); }) {
+      : imported_(imported), options_(options), trials_(imported, options, on_progress) {
     for (const CandidateChange& change : imported.candidate_changes) {
       candidates_.push_back(
           {{.change = change,
@@ -72,20 +60,20 @@ class Reviewer {
 
   Review run() {
     measure_each_change();
-    if (runs_.is_measured(VariantRuns::kOriginal)) {
+    if (trials_.is_measured(kOriginalVariant)) {
       for (Candidate& candidate : candidates_) update_savings(candidate);
       combine_like_changes();
       sort_stably(candidates_, std::greater<>(),
                   [](const Candidate& c) { return main_saving_s(c.result); });
       prefer_cheaper_equivalents();
       for (Candidate& candidate : candidates_) decide_after_prerequisites(candidate);
-      refine(runs_, {{VariantRuns::kOriginal, advised_variant_}}, RefinementGoal::totals,
-             budget_s_);
+      trials_.measure({{kOriginalVariant, advised_variant_}}, RefinementGoal::totals, budget_s_);
     }
     Review review = make_review();
-    if (review.is_complete) review.data_changes = measure_data_changes();
+    if (review.is_complete) review.data_changes = advise_data_changes();
     if (review.is_complete) review.rate_reversal = check_first_advice();
-    review.lost_writes = runs_.lost_writes(VariantRuns::kOriginal);
+    review.original = trials_.assessment(kOriginalVariant);
+    review.lost_writes = total_lost_writes(review.original);
     return review;
   }
 
@@ -94,35 +82,39 @@ class Reviewer {
     ReviewedChange result;
     VariantPair alone = {};  ///< with its prerequisites only, and with the change too
     bool is_decided = false;
-    VariantRuns::ChangeIds parts = {};  ///< empty unless it stands for several like changes
+    ChangeIds parts = {};  ///< empty unless it stands for several like changes
   };
 
   void measure_each_change() {
-    std::vector<VariantRuns::ChangeIds> change_sets;
+    std::vector<ChangeIds> change_sets;
     for (const Candidate& candidate : candidates_) {
       change_sets.push_back(with_changes_of(candidate, {}));
       change_sets.push_back(change_sets.back());
       change_sets.back().pop_back();
     }
-    const std::vector<VariantRuns::VariantId> ids = runs_.load(change_sets);
+    const std::vector<VariantId> ids = trials_.load(change_sets);
     std::vector<VariantPair> pairs;
     for (Candidate& candidate : candidates_) {
       candidate.alone = {.before = ids[2 * pairs.size() + 1], .after = ids[2 * pairs.size()]};
       pairs.push_back(candidate.alone);
     }
-    run_pilot(runs_, pairs);
-    if (!runs_.is_measured(VariantRuns::kOriginal)) return;
-    const double cpu_per_run_of_all_s =
-        runs_.total_cpu_s() / static_cast<double>(runs_.runs(VariantRuns::kOriginal));
-    budget_s_ = options_.effort * std::clamp(kWantedRunsOfLargeVariant * cpu_per_run_of_all_s,
-                                             kReviewCpuBudget_s, kLargeReviewCpuBudget_s);
-    refine(runs_, pairs, RefinementGoal::savings, kBudgetShareOfSingleChanges * budget_s_);
+    for (const CandidateChange& change : imported_.data_changes) {
+      const ChangeIds before = change.follows.empty() ? ChangeIds{} : ChangeIds{change.follows};
+      ChangeIds after = before;
+      after.push_back(change.id);
+      const std::vector<VariantId> both = trials_.load({before, after});
+      data_pairs_.push_back({both[0], both[1]});
+    }
+    append(pairs, data_pairs_);
+    trials_.measure({{kOriginalVariant, kOriginalVariant}}, RefinementGoal::totals, 0.0);
+    if (!trials_.is_measured(kOriginalVariant)) return;
+    trials_.measure(pairs, RefinementGoal::savings, kBudgetShareOfSingleChanges * budget_s_);
     // If no change is worthwhile so far, there are no combinations to keep the rest for.
     const auto is_worthwhile = [&](VariantPair pair) {
       return judge(savings_of(pair)).first == ChangeVerdict::advised;
     };
     if (std::ranges::none_of(pairs, is_worthwhile))
-      refine(runs_, pairs, RefinementGoal::savings, budget_s_);
+      trials_.measure(pairs, RefinementGoal::savings, budget_s_);
   }
 
   /// The more weak points a system has, the smaller the share of each. So like changes that each
@@ -142,10 +134,9 @@ class Reviewer {
       Candidate together;
       for (const auto& [subject, result] : by_subject) together.parts.push_back(result.change.id);
       if (together.parts.size() < 2) continue;
-      together.alone = {VariantRuns::kOriginal, runs_.load({together.parts}).front()};
-      run_pilot(runs_, {together.alone});
-      refine(runs_, {together.alone}, RefinementGoal::savings,
-             runs_.total_cpu_s() + kBudgetShareOfLikeChanges * budget_s_);
+      together.alone = {kOriginalVariant, trials_.load({together.parts}).front()};
+      trials_.measure({together.alone}, RefinementGoal::savings,
+                      trials_.total_cpu_s() + kBudgetShareOfLikeChanges * budget_s_);
       if (judge(savings_of(together.alone)).first != ChangeVerdict::advised) continue;
       together.result.change = imported_.combine_changes(together.parts);
       update_savings(together);
@@ -170,22 +161,6 @@ class Reviewer {
     }
   }
 
-  /// Returns the changes of a topology that lose fewer writes, but are not advised for their
-  /// downtime.
-  std::vector<ReviewedDataChange> other_changes_that_save_writes() const {
-    std::vector<ReviewedDataChange> found;
-    const std::optional<Estimate> before = runs_.lost_writes(VariantRuns::kOriginal);
-    for (const auto& [result, alone, is_decided, parts] : candidates_) {
-      if (before && result.lost_writes && result.verdict != ChangeVerdict::advised &&
-          result.verdict != ChangeVerdict::overlaps &&
-          result.lost_writes->high < 0.5 * before->value) {
-        found.push_back(
-            {result.change, *before, *result.lost_writes, result.saved_s[result.main_entry]});
-      }
-    }
-    return found;
-  }
-
   std::optional<RateReversal> check_first_advice() const {
     std::vector<const Candidate*> advised;
     for (const Candidate& candidate : candidates_) {
@@ -196,48 +171,43 @@ class Reviewer {
                 [](const Candidate* c) { return main_saving_s(c->result); });
     std::vector<ComparedAdvice> advice;
     for (const Candidate* const candidate : advised) {
-      if (candidate->alone.before == VariantRuns::kOriginal || advice.empty())
+      if (candidate->alone.before == kOriginalVariant || advice.empty())
         advice.push_back({&candidate->result.change, candidate->alone});
     }
-    return find_rate_reversal(runs_, advice, advised.front()->result.main_entry, options_,
-                              kBudgetShareOfRateCheck * budget_s_);
+    return find_rate_reversal(trials_, advice, advised.front()->result.main_entry);
   }
 
-  std::vector<ReviewedDataChange> measure_data_changes() {
+  /// Returns the changes that lose significantly fewer writes. One that was proposed for its
+  /// downtime, but is not advised for that, must save half of them.
+  std::vector<ReviewedDataChange> advise_data_changes() const {
     std::vector<ReviewedDataChange> measured;
-    const auto share =
-        kBudgetShareOfDataChanges / static_cast<double>(imported_.data_changes.size());
-    for (const CandidateChange& change : imported_.data_changes) {
-      VariantRuns::ChangeIds before;
-      if (!change.follows.empty()) before.push_back(change.follows);
-      VariantRuns::ChangeIds after = before;
-      after.push_back(change.id);
-      const std::vector<VariantRuns::VariantId> ids = runs_.load({before, after});
-      run_pilot(runs_, {{ids[0], ids[1]}});
-      if (!runs_.is_measured(ids[0]) || !runs_.is_measured(ids[1])) continue;
-      const auto count = static_cast<std::uint64_t>(std::clamp(
-          share * budget_s_ / (runs_.cpu_per_run_s(ids[0]) + runs_.cpu_per_run_s(ids[1])),
-          kMinRunsOfDataChange, kMaxRunsOfDataChange));
-      runs_.extend({{ids[0], count}, {ids[1], count}});
-      measured.push_back({change, runs_.lost_writes(ids[0]).value_or(Estimate{}),
-                          runs_.lost_writes(ids[1]).value_or(Estimate{}),
-                          std::ranges::min(savings_of({ids[0], ids[1]}), {}, &Estimate::value)});
-    }
-    if (imported_.topology_folder) append(measured, other_changes_that_save_writes());
-    std::erase_if(measured, [](const ReviewedDataChange& c) {
-      return c.change.effect.empty() &&
-             !(c.lost_writes_after.value <
-               (1.0 - kWorthwhileShareOfOriginal) * c.lost_writes_before.value);
-    });
+    const auto consider = [&](const CandidateChange& change, VariantPair pair, double min_share) {
+      const Savings saved = trials_.savings(pair);
+      if (saved.failed_s.empty()) return;
+      const Estimate before = trials_.lost_writes(pair.before).value_or(Estimate{});
+      const Estimate after = trials_.lost_writes(pair.after).value_or(Estimate{});
+      const bool saves_enough =
+          saved.lost_writes.low > 0 &&
+          std::min(saved.lost_writes.value, before.value - after.value) > min_share * before.value;
+      if (change.effect.empty() && !saves_enough) return;
+      measured.push_back({change, before, after,
+                          std::ranges::min(saved.failed_s, {}, &Estimate::value), saved.lost_writes,
+                          may_lack_rare_causes(trials_.assessment(pair.after))});
+    };
+    for (std::size_t i = 0; i < data_pairs_.size(); ++i)
+      consider(imported_.data_changes[i], data_pairs_[i], kWorthwhileShareOfOriginal);
     if (!imported_.topology_folder) return measured;
+    for (const Candidate& c : candidates_) {
+      if (c.result.verdict != ChangeVerdict::advised && c.result.verdict != ChangeVerdict::overlaps)
+        consider(c.result.change, c.alone, 0.5);
+    }
     sort_stably(measured, {},
                 [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
     return measured;
   }
 
   /// Returns `ids`, then the candidate's prerequisites, then the candidate.
-  static VariantRuns::ChangeIds with_changes_of(const Candidate& candidate,
-                                                VariantRuns::ChangeIds ids) {
+  static ChangeIds with_changes_of(const Candidate& candidate, ChangeIds ids) {
     for (const CandidateChange& earlier : candidate.result.prerequisites)
       add_unique(ids, earlier.id);
     if (candidate.parts.empty()) add_unique(ids, candidate.result.change.id);
@@ -247,26 +217,24 @@ class Reviewer {
 
   /// Returns what `pair.after` saves each entry; nothing if a variant is not measured.
   std::vector<Estimate> savings_of(VariantPair pair) const {
-    std::vector<Estimate> saved_s;
-    if (!runs_.is_measured(pair.before) || !runs_.is_measured(pair.after)) return saved_s;
-    for (std::size_t entry = 0; entry < runs_.entry_names().size(); ++entry)
-      saved_s.push_back(runs_.saved_s(pair.before, pair.after, entry));
-    return saved_s;
+    return trials_.savings(pair).failed_s;
   }
 
   void update_savings(Candidate& candidate) const {
     ReviewedChange& result = candidate.result;
     result.saved_s = savings_of(candidate.alone);
-    result.error = runs_.error(candidate.alone.after);
-    if (imported_.topology_folder) result.lost_writes = runs_.lost_writes(candidate.alone.after);
-    if (candidate.is_decided || result.saved_s.empty()) return;
+    result.error = trials_.error(candidate.alone.after);
+    if (result.saved_s.empty()) return;
+    result.may_lack_rare_causes = may_lack_rare_causes(trials_.assessment(candidate.alone.after));
+    if (imported_.topology_folder) result.lost_writes = trials_.lost_writes(candidate.alone.after);
+    if (candidate.is_decided) return;
     result.main_entry = static_cast<std::size_t>(
         std::ranges::max_element(result.saved_s, {}, &Estimate::value) - result.saved_s.begin());
   }
 
   double worthwhile_saving_s(std::size_t entry) const {
-    const double original_s = runs_.failed_s(VariantRuns::kOriginal, entry).value;
-    const double rest_s = runs_.failed_s(advised_variant_, entry).value;
+    const double original_s = trials_.failed_s(kOriginalVariant, entry).value;
+    const double rest_s = trials_.failed_s(advised_variant_, entry).value;
     return std::max(kMinWorthwhileSaving_s, std::min(kWorthwhileShareOfOriginal * original_s,
                                                      kWorthwhileShareOfRest * rest_s));
   }
@@ -311,7 +279,8 @@ class Reviewer {
         !result.prerequisites.empty() && !contains(advised_ids_, result.prerequisites.back().id);
     if (result.verdict == ChangeVerdict::advised && lacks_prerequisite) {
       result.includes_prerequisites = true;
-      candidate.alone.before = VariantRuns::kOriginal;
+      candidate.alone.before = kOriginalVariant;
+      trials_.measure({candidate.alone}, RefinementGoal::savings, 0.0);
       update_savings(candidate);
       std::tie(result.verdict, result.main_entry) = judge(result.saved_s);
     }
@@ -325,24 +294,23 @@ class Reviewer {
       result.verdict = ChangeVerdict::over_limit;
       return;
     }
-    const VariantRuns::ChangeIds ids = with_changes_of(candidate, advised_ids_);
-    const VariantPair added{advised_variant_, runs_.load({ids}).front()};
-    run_pilot(runs_, {added});
-    const double spent_s = runs_.total_cpu_s();
-    refine(runs_, {added}, RefinementGoal::savings,
-           spent_s + kShareOfRestPerCombination * (budget_s_ - spent_s));
-    result.error = runs_.error(added.after);
+    const ChangeIds ids = with_changes_of(candidate, advised_ids_);
+    const VariantPair added{advised_variant_, trials_.load({ids}).front()};
+    const double spent_s = trials_.total_cpu_s();
+    trials_.measure({added}, RefinementGoal::savings,
+                    spent_s + kShareOfRestPerCombination * (budget_s_ - spent_s));
+    result.error = trials_.error(added.after);
     if (!result.error.empty()) {
       result.verdict = ChangeVerdict::not_measured;
-    } else if (runs_.is_measured(added.after) && !keep_entry_that_still_gains(result, added)) {
-      const double original_s = runs_.failed_s(VariantRuns::kOriginal, result.main_entry).value;
+    } else if (!savings_of(added).empty() && !keep_entry_that_still_gains(result, added)) {
+      const double original_s = trials_.failed_s(kOriginalVariant, result.main_entry).value;
       result.verdict = main_saving_s(result) < kWorthwhileShareOfOriginal * original_s
                            ? ChangeVerdict::little_gain
                            : ChangeVerdict::overlaps;
     } else {
       advised_ids_ = ids;
       ++advised_count_;
-      if (runs_.is_measured(added.after)) advised_variant_ = added.after;
+      if (trials_.is_measured(added.after)) advised_variant_ = added.after;
     }
   }
 
@@ -363,20 +331,20 @@ class Reviewer {
 
   Review make_review() {
     Review review{.options = options_,
-                  .simulated_years = runs_.runs(VariantRuns::kOriginal),
-                  .is_complete = !runs_.is_interrupted()};
+                  .simulated_years = trials_.runs(kOriginalVariant),
+                  .is_complete = !trials_.is_interrupted()};
     review.options.interrupted = nullptr;
 
     std::vector<Estimate> failed_s;
-    if (runs_.is_measured(VariantRuns::kOriginal)) {
-      for (std::size_t entry = 0; entry < runs_.entry_names().size(); ++entry)
-        failed_s.push_back(runs_.failed_s(VariantRuns::kOriginal, entry));
+    if (trials_.is_measured(kOriginalVariant)) {
+      for (std::size_t entry = 0; entry < trials_.entry_names().size(); ++entry)
+        failed_s.push_back(trials_.failed_s(kOriginalVariant, entry));
     }
     const std::vector<std::size_t> worst_first = indices_by_value(failed_s);
     for (const std::size_t entry : worst_first) {
-      review.entries.push_back({runs_.entry_names()[entry], failed_s[entry]});
+      review.entries.push_back({trials_.entry_names()[entry], failed_s[entry]});
       if (advised_count_ > 0 && review.is_complete)
-        review.entries.back().failed_with_changes_s = runs_.failed_s(advised_variant_, entry);
+        review.entries.back().failed_with_changes_s = trials_.failed_s(advised_variant_, entry);
     }
     for (Candidate& candidate : candidates_) {
       // Runs that were added after the verdict narrow the intervals of the advice.
@@ -393,20 +361,15 @@ class Reviewer {
     return review;
   }
 
-  void report_progress() const {
-    if (!on_progress_) return;
-    on_progress_(budget_s_ > 0 ? std::min(1.0, runs_.total_cpu_s() / budget_s_) : 0.0);
-  }
-
   const ImportResult& imported_;
   const ReviewOptions& options_;
-  const OnReviewProgress& on_progress_;
-  VariantRuns runs_;
-  double budget_s_ = 0.0;  ///< 0 during the pilot runs
+  ChangeTrials trials_;
+  double budget_s_ = trials_.budget_s();
+  std::vector<VariantPair> data_pairs_;  ///< parallel to `imported_.data_changes`
   std::vector<Candidate> candidates_;
-  VariantRuns::ChangeIds advised_ids_;  ///< includes prerequisites
+  ChangeIds advised_ids_;  ///< includes prerequisites
   std::size_t advised_count_ = 0;
-  VariantRuns::VariantId advised_variant_ = VariantRuns::kOriginal;
+  VariantId advised_variant_ = kOriginalVariant;
 };
 
 }  // namespace

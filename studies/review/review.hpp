@@ -1,5 +1,5 @@
 // Review: measures what each candidate change of an imported configuration saves, and picks the few
-// that are worth making. Start here. variant_runs.hpp simulates the changed topologies, and
+// that are worth making. Start here. change_trials.hpp simulates the changed topologies, and
 // report/review_text.hpp words the result.
 //
 // All figures are failed requests, expressed as the seconds of full outage a year that would fail
@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/statistics/confidence_interval.hpp"
+#include "studies/assessment/assessment.hpp"
 #include "topologies/editing/what_if.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
@@ -60,6 +60,7 @@ struct ReviewedChange {
   bool includes_prerequisites = false;
   std::string error = {};                    ///< why the changed topology is invalid; usually empty
   std::optional<Estimate> lost_writes = {};  ///< a year, with this change; only for a topology
+  bool may_lack_rare_causes = false;
 };
 
 inline constexpr std::size_t kMaxAdvisedChanges = 5;
@@ -76,6 +77,8 @@ struct ReviewedDataChange {
   Estimate lost_writes_before = {};  ///< a year, in the scenario that the change follows, if any
   Estimate lost_writes_after = {};
   Estimate saved_s = {};  ///< of the entry that it helps least; negative if more requests fail
+  Estimate saved_writes = {};
+  bool may_lack_rare_causes = false;
 };
 
 /// A plausible value of a guessed input, at which another change saves more than the first advice.
@@ -93,6 +96,7 @@ struct Review {
   std::optional<Estimate> lost_writes = {};  ///< a year; nullopt if no group counts them
   std::vector<ReviewedDataChange> data_changes = {};
   std::optional<RateReversal> rate_reversal = {};
+  Assessment original = {};           ///< of the files as they are; its assumptions are not checked
   ReviewOptions options = {};         ///< without `interrupted`
   std::uint64_t simulated_years = 0;  ///< of the files as they are
   bool is_complete = true;            ///< false if interrupted

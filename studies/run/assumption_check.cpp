@@ -9,9 +9,8 @@
 #include "engine/base/deadline.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/estimate/data_loss.hpp"
+#include "studies/assessment/typical_values.hpp"
 #include "studies/estimate/failed_requests.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
@@ -22,12 +21,6 @@ constexpr std::uint64_t kMaxTypicalRuns = 10'000;
 /// An idealisation with a smaller share of the growth is not named, nor is an entry with a smaller
 /// share of what the first entry of its idealisation hides.
 constexpr double kMinShareOfGrowth = 0.1;
-
-/// The same runs of a topology, as written and with typical values.
-struct PairedEstimates {
-  const Estimates& as_written;
-  const Estimates& typical;
-};
 
 /// How much each component and group adds to one kind of harm, by name.
 struct HarmGrowth {
@@ -135,13 +128,14 @@ class TypicalRuns {
     if (*campaign_.interrupted) return nullptr;
     const Topology typical = topology_with(set);
     const auto system = compile(typical, campaign_.distribution_form);
-    const RunsSummary summary = run_campaign(*system, campaign_).summary;
+    const CampaignOutcome outcome = run_campaign(*system, campaign_);
+    const RunsSummary& summary = outcome.summary;
     if (estimates_.empty() && summary.runs > 0) campaign_.runs = summary.runs;
     campaign_.time_limit_s.reset();
     if (summary.runs != campaign_.runs) return nullptr;
     const EstimateDetail detail =
         campaign_.measure_options.only_totals ? EstimateDetail::means : EstimateDetail::with_causes;
-    return &(estimates_[set] = estimate(*system, campaign_, summary, detail));
+    return &(estimates_[set] = interim_estimates(*system, campaign_, outcome, detail));
   }
   HarmGrowth growth_with(const AssumptionSet& set, const AddHarm& add_harm) {
     HarmGrowth growth;
@@ -157,79 +151,6 @@ class TypicalRuns {
   Campaign campaign_;
   std::map<AssumptionSet, Estimates> estimates_;
 };
-
-/// Returns the figures in the order of `TypicalServiceFigures`.
-std::array<Estimate, 4> figures_of(const Estimates& all, const std::string& service) {
-  const auto& s = *std::ranges::find(all.services, service, &ServiceEstimates::name);
-  const ServiceDataLoss loss = service_data_loss(all, s);
-  constexpr Estimate kZero{0.0, 0.0, 0.0};
-  return {s.downtime_per_year_s, failed_request_time_per_year_s(s),
-          loss.lost_writes_per_year.value_or(kZero),
-          loss.write_loss_events_per_year.value_or(kZero)};
-}
-
-std::vector<TypicalServiceFigures> typical_figures(const Topology& topology,
-                                                   const Estimates& estimates,
-                                                   const PairedEstimates& pair) {
-  std::vector<TypicalServiceFigures> services;
-  for (const TopologyService& service : topology.services) {
-    const std::array own = figures_of(estimates, service.name);
-    const std::array before = figures_of(pair.as_written, service.name);
-    const std::array after = figures_of(pair.typical, service.name);
-    const auto figure = [&](std::size_t i) {
-      return TypicalFigure{own[i].value,
-                           std::max(0.0, own[i].value + after[i].value - before[i].value)};
-    };
-    services.push_back({service.name, figure(0), figure(1), figure(2), figure(3),
-                        service.spec.reads_per_s() + service.spec.writes_per_s()});
-  }
-  return services;
-}
-
-/// True if the paired runs alone give each figure that has grown within a tenth.
-bool is_growth_precise(const std::vector<TypicalServiceFigures>& services,
-                       const PairedEstimates& pair) {
-  return std::ranges::all_of(services, [&](const TypicalServiceFigures& s) {
-    const std::array after = figures_of(pair.typical, s.service);
-    const auto is_precise = [&](std::size_t i, const TypicalFigure& figure, double least) {
-      return !figure.has_grown_by(least) || after[i].high - after[i].low < 0.2 * figure.typical;
-    };
-    return is_precise(0, s.downtime_s, 1.0) && is_precise(1, s.failed_request_time_s, 1.0) &&
-           is_precise(2, s.lost_writes, 0.0) && is_precise(3, s.write_loss_events, 0.0);
-  });
-}
-
-/// Returns `objective`, moved by the difference between the paired runs; null if they lack it.
-std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate objective,
-                                                           const PairedEstimates& pair) {
-  const auto find_in = [&](const Estimates& all) {
-    const auto found = std::ranges::find_if(all.objectives, [&](const Objective& o) {
-      return o.kind == objective.kind && o.subject == objective.subject;
-    });
-    return found == all.objectives.end() ? nullptr : &*found;
-  };
-  const ObjectiveEstimate* const before = find_in(pair.as_written);
-  const ObjectiveEstimate* const after = find_in(pair.typical);
-  if (before == nullptr || after == nullptr) return nullptr;
-  const auto moved = [](const Estimate& own, const Estimate& from, const Estimate& to) {
-    return map_increasing(own, [&](double x) { return std::max(0.0, x + to.value - from.value); });
-  };
-  objective.met_probability_with_requests =
-      moved(objective.effective_met_probability(), before->effective_met_probability(),
-            after->effective_met_probability());
-  objective.met_probability =
-      moved(objective.met_probability, before->met_probability, after->met_probability);
-  if (objective.error_budget && before->error_budget && after->error_budget) {
-    Estimate& used = objective.error_budget->share_used;
-    const bool was_within_budget = used.value <= 1.0;
-    used = moved(used, before->error_budget->share_used, after->error_budget->share_used);
-    if (was_within_budget && used.value > 1.0) {
-      objective.is_met_on_average = false;
-      objective.failed_requests_exceed_error_budget = after->failed_requests_exceed_error_budget;
-    }
-  }
-  return std::make_shared<const ObjectiveEstimate>(std::move(objective));
-}
 
 Campaign paired_campaign(Campaign campaign, std::uint64_t plain_runs) {
   // The pair should take no longer than the few runs of a flapping model did.
@@ -260,6 +181,7 @@ AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
   const auto add_counted = [&](const Estimates& estimates, double sign, HarmGrowth& growth) {
     add_outages(estimates, sign, counted, growth);
   };
+  for (CheckedAssumption& a : all) a.hides_outages = a.hides_losses = false;
   for (const std::size_t a : runs.explain(measured, add_counted, outages_s))
     all[a].hides_outages = true;
   for (const std::size_t a : runs.explain(measured, add_losses, losses)) all[a].hides_losses = true;
@@ -287,7 +209,7 @@ std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campai
   const auto system = compile(typical, campaign.distribution_form);
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &typical);
   if (outcome.stop_reason == StopReason::interrupt) return std::nullopt;
-  return estimate(*system, campaign, outcome, EstimateDetail::means);
+  return interim_estimates(*system, campaign, outcome);
 }
 
 }  // namespace
@@ -295,9 +217,9 @@ std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campai
 void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_t plain_runs,
                        Assessment& estimates) {
   AssumptionEffects& effects = estimates.assumption_effects;
-  if (plain_runs == 0 || !effects.are_unchecked()) return;
   // A copy, because `mark_causes` reorders them.
   const std::vector<Assumption> assumptions(effects.assumptions.begin(), effects.assumptions.end());
+  if (plain_runs == 0 || !any_has_typical_values(assumptions)) return;
   const CancellationWatchdog deadline(campaign.interrupted, campaign.time_limit_s);
   campaign.interrupted = &deadline.cancelled();
   campaign.precision.reset();
@@ -309,12 +231,8 @@ void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_
   TypicalRuns runs(topology, assumptions, paired_campaign(campaign, plain_runs));
   const std::optional<PairedEstimates> pair = runs.pair(measured);
   if (!pair) return;
-  effects.runs = runs.runs();
-  effects.services = typical_figures(topology, estimates, *pair);
-  for (ObjectiveEstimate& objective : estimates.objectives) {
-    objective.has_unchecked_assumptions = false;
-    objective.with_typical_values = typical_objective(objective, *pair);
-  }
+  add_typical_values(topology, *pair, runs.runs(), estimates);
+  effects.quoted_services.clear();
   const AssumptionSet quoted = mark_causes(runs, measured, effects);
   if (quoted.empty()) return;
   const std::optional<PairedEstimates> named = runs.pair(quoted);

@@ -31,8 +31,11 @@ SampleMoments sample_moments(const std::vector<double>& values) {
   return m;
 }
 
+/// `unseen` is how much the runs may have missed of the difference; 0 if that is not known. It
+/// widens the interval if few blocks differ, or if one design has blocks that the other lacks.
 void set_paired_interval(DesignDifference& d, const std::vector<double>& baseline,
-                         const std::vector<double>& alternative, double confidence) {
+                         const std::vector<double>& alternative, double confidence,
+                         double unseen = 0.0) {
   const std::size_t blocks = std::min(baseline.size(), alternative.size());
   std::vector<double> differences;
   std::size_t differing_blocks = 0;
@@ -42,7 +45,9 @@ void set_paired_interval(DesignDifference& d, const std::vector<double>& baselin
   }
   const SampleMoments m = sample_moments(differences);
   d.difference.value = m.mean;
-  d.uses_separate_intervals = differing_blocks < kMinBlocksForPairedInterval;
+  const bool do_few_differ = differing_blocks < kMinBlocksForPairedInterval;
+  d.uses_separate_intervals =
+      do_few_differ && !(unseen > 0 && blocks >= kMinBlocksForPairedInterval);
   if (blocks == 0) return;
   if (d.uses_separate_intervals) {
     d.difference = {d.alternative.value - d.baseline.value, d.alternative.low - d.baseline.high,
@@ -50,7 +55,8 @@ void set_paired_interval(DesignDifference& d, const std::vector<double>& baselin
     return;
   }
   const auto n = static_cast<double>(blocks);
-  const double half_width = t_critical_value(confidence, n - 1) * std::sqrt(m.variance / n);
+  const double half_width = t_critical_value(confidence, n - 1) * std::sqrt(m.variance / n) +
+                            (do_few_differ || baseline.size() != alternative.size() ? unseen : 0.0);
   d.difference.low = m.mean - half_width;
   d.difference.high = m.mean + half_width;
   d.variance_reduction = variance_reduction(baseline, alternative);
@@ -231,16 +237,20 @@ double missed_impact(const DesignResultView& design, std::size_t service, Compar
 void prefer_paired_plain_runs(const DesignResultView& baseline, std::size_t baseline_service,
                               const DesignResultView& alternative, std::size_t alternative_service,
                               double confidence, DesignDifference& d) {
-  DesignDifference paired = d;
-  set_paired_interval(paired, baseline.blocks.plain_means(baseline_service, d.measure),
-                      alternative.blocks.plain_means(alternative_service, d.measure), confidence);
-  if (paired.uses_separate_intervals) return;
   const auto of_baseline = [&](auto part) {
     return missed_impact(baseline, baseline_service, d.measure, part);
   };
   const auto of_alternative = [&](auto part) {
     return missed_impact(alternative, alternative_service, d.measure, part);
   };
+  constexpr auto kWorstRun = &MissedByPlainRuns::of_another_worst_run;
+  const double unseen = zero_event_upper_bound(1, confidence) *
+                        std::max(of_baseline(kWorstRun), of_alternative(kWorstRun));
+  DesignDifference paired = d;
+  set_paired_interval(paired, baseline.blocks.plain_means(baseline_service, d.measure),
+                      alternative.blocks.plain_means(alternative_service, d.measure), confidence,
+                      unseen);
+  if (paired.uses_separate_intervals) return;
   const auto shift_of = [&](auto part) { return of_alternative(part) - of_baseline(part); };
   const double by_size = shift_of(&MissedByPlainRuns::beyond_worst_run);
   const double by_cause = shift_of(&MissedByPlainRuns::of_rare_causes);

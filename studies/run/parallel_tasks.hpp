@@ -1,47 +1,31 @@
-// Runs independent tasks on the threads that also simulate blocks of runs.
+// Runs one task for each variant of a design, several at a time.
 #pragma once
 
-#include <atomic>
 #include <functional>
-#include <memory>
-#include <utility>
 
-#include "engine/run/blocks.hpp"
+#include "engine/base/cores.hpp"
+#include "engine/base/deadline.hpp"
+#include "engine/run/ordered_tasks.hpp"
 
 namespace nines {
 
-/// Returns a count of 1 if it has finished, and 0 if it was cancelled.
-using ParallelTask =
-    std::function<SimulatedBlock(std::size_t task, const std::atomic<bool>& cancelled)>;
-
-/// Runs tasks in parallel and merges their results in order. Each thread has its own copy of
-/// `task`. Returns false if interrupted.
-inline bool run_parallel_tasks(std::size_t count, unsigned threads,
-                               const std::atomic<bool>* interrupted, const ParallelTask& task,
-                               const std::function<void(const BlockSummary&)>& merge = {}) {
-  class Worker final : public BlockWorker {
-   public:
-    explicit Worker(ParallelTask own_task) : task_(std::move(own_task)) {}
-    SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t /*count*/,
-                                  const std::atomic<bool>& cancelled) override {
-      return task_(first_run, cancelled);
-    }
-
-   private:
-    ParallelTask task_;
-  };
-  const RunBlocksOptions options{.max_runs = count,
-                                 .threads = threads,
-                                 .interrupted = interrupted,
-                                 .time_limit_s = std::nullopt,
-                                 .runs_per_task = 1};
-  return run_blocks(
-             options, [&] { return std::make_unique<Worker>(task); },
-             [&](const BlockSummary& summary, std::uint32_t) {
-               if (merge) merge(summary);
-             },
-             [](std::uint64_t) { return false; })
-             .stop_reason == StopReason::run_limit;
+/// Calls `on_done` in the order of the tasks, from one thread at a time, until an interrupt.
+/// Returns false if interrupted. A `threads` of 0 means all usable cores.
+inline bool run_parallel_tasks(
+    std::size_t count, unsigned threads, const std::atomic<bool>* interrupted,
+    const std::function<void(std::size_t task, const std::atomic<bool>& cancelled)>& run,
+    const std::function<void(std::size_t task)>& on_done = {}) {
+  CancellationWatchdog watchdog(interrupted, std::nullopt);
+  run_ordered_tasks({.count = count,
+                     .threads = threads == 0 ? usable_cores() : threads,
+                     .max_in_flight = count + 1,
+                     .run = [&](std::uint64_t task, unsigned) { run(task, watchdog.cancelled()); },
+                     .collect =
+                         [&](std::uint64_t task) {
+                           if (on_done && !watchdog.cancelled()) on_done(task);
+                         }},
+                    watchdog);
+  return !watchdog.cancelled();
 }
 
 }  // namespace nines

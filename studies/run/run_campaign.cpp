@@ -35,15 +35,6 @@ bool allows_rare_cause_check(const Campaign& campaign) {
          !campaign.time_limit_s;
 }
 
-bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
-                                  const CampaignOutcome& outcome) {
-  // After only a few quick runs, the check would take many times as long as they did.
-  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
-                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
-  return allows_rare_cause_check(campaign) && outcome.stop_reason != StopReason::interrupt &&
-         !is_quick && has_seen_downtime_or_loss(outcome.summary);
-}
-
 /// Returns how many plain runs a thread simulates at a time. The number affects the order of sums,
 /// so it must not depend on the number of threads.
 std::uint32_t plain_runs_per_task(const System& system, const Campaign& campaign) {
@@ -355,6 +346,15 @@ void add_rare_event_sampling(const System& system, const Campaign& campaign,
                              const Topology* topology, CampaignOutcome& outcome,
                              const std::function<void(const Progress&)>& progress) {
   CampaignRunner(system, campaign, topology, progress, outcome).add_rare_event_sampling();
+}
+
+bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
+                                  const CampaignOutcome& outcome) {
+  // After only a few quick runs, the check would take many times as long as they did.
+  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
+                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
+  return allows_rare_cause_check(campaign) && outcome.stop_reason != StopReason::interrupt &&
+         !is_quick && has_seen_downtime_or_loss(outcome.summary);
 }
 
 std::optional<CampaignOutcome> check_for_rare_causes(const Topology& topology, const System& system,

@@ -19,9 +19,13 @@ void add_rare_event_sampling(const System& system, const Campaign& campaign,
                              const Topology* topology, CampaignOutcome& outcome,
                              const std::function<void(const Progress&)>& progress = {});
 
+/// False if the campaign samples rare events itself, has a time limit or was interrupted, or if its
+/// runs were few and quick.
+bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
+                                  const CampaignOutcome& outcome);
+
 /// Returns `outcome` with a short round of rare-event sampling, which shows what its plain runs
-/// missed. Returns nullopt if the campaign samples rare events itself, has a time limit or was
-/// interrupted, or if its runs were few and quick.
+/// missed; nullopt unless `should_check_for_rare_causes`.
 std::optional<CampaignOutcome> check_for_rare_causes(const Topology& topology, const System& system,
                                                      const Campaign& campaign,
                                                      const CampaignOutcome& outcome);

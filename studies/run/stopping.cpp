@@ -7,12 +7,13 @@
 
 #include <fmt/format.h>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 
 namespace nines {
 namespace {
@@ -28,10 +29,6 @@ bool is_estimated_by_rare_event_sampling(const std::string& measure) {
   return is_data_loss_measure(measure) || std::ranges::find(kKeys, measure) != kKeys.end();
 }
 
-double rare_event_cpu_s(const CampaignOutcome& outcome) {
-  return 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count);
-}
-
 bool all_reach_precision(const Estimates& estimates, const std::string& measure, double precision) {
   const auto all = estimates_for_measure(estimates, measure);
   if (all.empty()) {
@@ -42,15 +39,6 @@ bool all_reach_precision(const Estimates& estimates, const std::string& measure,
   return std::ranges::all_of(all, [&](const std::optional<Estimate>& e) {
     return e && relative_half_width(*e) <= precision;
   });
-}
-
-bool may_destroy_data(const CompiledGroup& group) {
-  for (const CompiledGroup::Member& member : group.members) {
-    for (const CompiledComponent* leaf : leaf_components(member)) {
-      if (!leaf->data_loss_modes.empty()) return true;
-    }
-  }
-  return false;
 }
 
 /// Returns the factor by which rare-event sampling must grow for downtime to reach `precision`.
@@ -137,10 +125,9 @@ bool reaches_precision(const System& system, const Campaign& campaign,
 NextSampler more_efficient_sampler(const System& system, const Campaign& campaign,
                                    const CampaignOutcome& outcome, const Estimates& estimates) {
   if (!is_estimated_by_rare_event_sampling(campaign.precision_measure)) return NextSampler::plain;
-  const PlainAndRareEventEstimates both =
-      estimate_separately(system, campaign, outcome, EstimateDetail::means);
-  const auto plain = estimates_for_measure(both.plain, campaign.precision_measure);
-  const auto rare = estimates_for_measure(both.from_rare_events, campaign.precision_measure);
+  const auto [of_plain, of_rare] = interim_estimates_by_sampler(system, campaign, outcome);
+  const auto plain = estimates_for_measure(of_plain, campaign.precision_measure);
+  const auto rare = estimates_for_measure(of_rare, campaign.precision_measure);
   const auto used = estimates_for_measure(estimates, campaign.precision_measure);
   const auto half_width_of = [](const std::optional<Estimate>& e) {
     return e ? relative_half_width(*e) : kNever;
@@ -205,7 +192,8 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
            (topology == nullptr || campaign.stops_despite_undersampling ||
             runs_to_clear_warnings(*topology, system, campaign, summary) == 0);
   }
-  return all_reach_precision(estimate(system, campaign, summary), measure, *campaign.precision);
+  return all_reach_precision(interim_estimates(system, campaign, summary, EstimateDetail::all),
+                             measure, *campaign.precision);
 }
 
 double runs_for_default_precision(const System& system, const Campaign& campaign,
@@ -280,7 +268,7 @@ std::uint64_t affordable_flapping_runs(const System& system, const RunsSummary& 
 bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
                                       const RunsSummary& summary) {
   if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
-  const Estimates estimates = estimate(system, campaign, summary, EstimateDetail::means);
+  const Estimates estimates = interim_estimates(system, campaign, summary);
   return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
     const Estimate& down_s = s.downtime_per_year_s;
     if (!failed_requests_exceed_downtime(s)) return relative_half_width(down_s) <= kFinePrecision;
@@ -298,8 +286,7 @@ bool is_outcome_precise(const System& system, const Campaign& campaign,
     if (!are_plain_runs_precise(system, campaign, outcome.summary, topology)) return false;
     if (!outcome.needs_rare_cause_check) return true;
   }
-  return reaches_precision(system, campaign, outcome,
-                           estimate(system, campaign, outcome, EstimateDetail::means));
+  return reaches_precision(system, campaign, outcome, interim_estimates(system, campaign, outcome));
 }
 
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s) {
@@ -311,7 +298,7 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
   const double spent_s = rare_event_cpu_s(outcome);
   if (spent_s < kMinRareEventCpu_s || should_continue_rare_cause_check(outcome))
     return NextSampler::rare_events;
-  const Estimates estimates = estimate(system, campaign, outcome, EstimateDetail::means);
+  const Estimates estimates = interim_estimates(system, campaign, outcome);
   if (spent_s < kLossPrecisionCpuBudget_s &&
       !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates))
     return NextSampler::rare_events;

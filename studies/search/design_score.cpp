@@ -4,11 +4,11 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
+#include "studies/assessment/typical_values.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/plan/plan_design.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
@@ -18,7 +18,6 @@ constexpr double kMaxScoredFailuresAndRepairs = 2e5;
 constexpr double kFailuresAndRepairsOfFirstLook = 1.5e4;
 constexpr double kMinRunsOfFirstLook = 16.0;
 constexpr std::uint64_t kScoredRareEventBlocks = 4;
-constexpr double kCpuToPlanRareEvents_s = 0.1;
 constexpr double kScoreConfidence = 0.9;
 /// An upper limit allows for unseen events, and may never fall below an objective's limit.
 constexpr double kMaxSafetyMargin = 1.25;
@@ -76,6 +75,28 @@ Campaign scoring_campaign(const CompiledDesign& design, ScoreEffort effort) {
   return campaign;
 }
 
+/// Repeats a quarter of the runs with typical values, as `nines run` does.
+bool are_objectives_shown(const CompiledDesign& design, Campaign campaign,
+                          const CampaignOutcome& outcome) {
+  campaign.sampling = Sampling::fixed_run_count;
+  campaign.runs /= 4;
+  campaign.measure_options.only_totals = true;
+  campaign.known_warm_up = outcome.warm_up;
+  const Topology& topology = *design.topology;
+  Assessment assessment =
+      assess({&topology, *design.system, design.campaign, outcome}, EstimateDetail::means);
+  if (assessment.assumption_effects.are_unchecked()) {
+    const auto estimates_of = [&](const System& system) {
+      return interim_estimates(system, campaign, run_campaign(system, campaign));
+    };
+    const Estimates as_written = estimates_of(*design.system);
+    const Estimates typical = estimates_of(*with_typical_values(design)->system);
+    if (*campaign.interrupted) return true;
+    add_typical_values(topology, {as_written, typical}, campaign.runs, assessment);
+  }
+  return find_objective_not_shown(assessment) == nullptr;
+}
+
 }  // namespace
 
 std::optional<DesignScore> score_design(LoadedStudy problem,
@@ -95,7 +116,7 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
   campaign.interrupted = &interrupted;
   const CampaignOutcome outcome = run_campaign(system, campaign, {}, compiled->topology.get());
   if (interrupted) return std::nullopt;
-  const Estimates estimates = estimate(
+  const Estimates estimates = interim_estimates(
       system, campaign, outcome,
       effort == ScoreEffort::first_look ? EstimateDetail::means : EstimateDetail::with_causes);
   DesignScore score{.effort = effort,
@@ -104,6 +125,7 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
                     .violation = {0.0, 0.0, 0.0},
                     .cpu_s = estimated_cpu_s(system, outcome) +
                              (outcome.branch_plan ? kCpuToPlanRareEvents_s : 0.0)};
+  score.branch_plan = {outcome.branch_plan.value_or(nullptr), campaign.horizon_s};
   const PlanSettings& settings = problem.study->plan_settings;
   const double lifetime_years = compiled->topology->costs.asset_lifetime_s / kYear_s;
   for (const ObjectiveResult& o :
@@ -125,6 +147,9 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
       add_violation(map_increasing(*failed, [&](double x) { return x / limit; }), score.violation);
     }
   }
+  if (effort != ScoreEffort::first_look && score.violation.low == 0 &&
+      !estimates.objectives.empty())
+    score.may_be_shown = are_objectives_shown(*compiled, campaign, outcome);
   return score;
 }
 

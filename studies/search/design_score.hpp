@@ -20,11 +20,13 @@ struct DesignScore {
   Estimate cost = {};       ///< with repairs and losses
   /// The sum of log(figure / limit) over the objectives that are missed; 0 if all are met.
   Estimate violation = {};
+  bool may_be_shown = true;     ///< false if the design passes only through an assumption
   double unavailability = 0.0;  ///< of the worst service
   /// The largest share of a service's downtime or failed requests, by the components and groups
   /// among its causes.
   std::map<std::string, double> share_by_cause = {};
   double cpu_s = 0.0;  ///< estimated
+  KnownBranchPlan branch_plan = {};
 };
 
 /// `problem` gives the objectives and the seed. Returns nullopt if the design cannot be simulated,

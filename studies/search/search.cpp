@@ -107,6 +107,35 @@ class DesignSearch {
     return contenders();
   }
 
+  /// If some design so far is shown to meet the objectives, requires that of all from now on.
+  bool require_shown_objectives() {
+    const double limit_s = cpu_s_ + kSearchPatience_s;
+    SearchNodes nodes = all_nodes();
+    partition_stably(nodes, [](const SearchNode* node) { return node->is_precise(); });
+    for (SearchNode* const node : nodes) {
+      const auto may_qualify = [&] {
+        return node->score.may_be_shown && node->score.violation.value == 0;
+      };
+      while (may_qualify() && !node->is_precise() && cpu_s_ < limit_s && !is_interrupted())
+        refine({node});
+      requires_shown_ = may_qualify() && node->is_precise();
+      if (requires_shown_) break;
+    }
+    return requires_shown_;
+  }
+
+  /// Returns the indices of the designs that the selection is to set aside.
+  std::vector<std::size_t> not_shown_among(const SearchNodes& finalists) {
+    std::vector<std::size_t> indices;
+    for (std::size_t d = 0; d < finalists.size() && requires_shown_; ++d) {
+      const DesignScore& score = finalists[d]->score;
+      if (score.effort == ScoreEffort::first_look && score.violation.low == 0)
+        refine({finalists[d]});
+      if (!score.may_be_shown) indices.push_back(d);
+    }
+    return indices;
+  }
+
   /// Returns the nearest designs that trade spending against downtime, below and above `best`. They
   /// show what a saving risks, and win if an input is other than assumed.
   SearchNodes neighbours_on_front(const SearchNode& best) {
@@ -149,12 +178,13 @@ class DesignSearch {
     return all;
   }
 
-  double spof_violation(const SearchNode& node) const {
-    return goal_ == SearchGoal::cheapest ? 0.0 : static_cast<double>(node.spof_count);
+  double goal_violation(const SearchNode& node) const {
+    return (goal_ == SearchGoal::cheapest ? 0.0 : static_cast<double>(node.spof_count)) +
+           (requires_shown_ && !node.score.may_be_shown ? 1.0 : 0.0);
   }
   /// A design gets the benefit of the doubt until it is simulated precisely, and then none.
   double violation(const SearchNode& node) const {
-    return spof_violation(node) +
+    return goal_violation(node) +
            (node.is_precise() ? node.score.violation.high : node.score.violation.low);
   }
   double rank(const SearchNode& node) const {
@@ -167,7 +197,7 @@ class DesignSearch {
         std::log1p(is_rough ? std::max(least, node.score.fixed_cost) : cost.value);
     if (violation(node) == 0) return log_cost;
     return log_cost + kRankOfAnyViolation +
-           kDescentViolationWeight * (spof_violation(node) + node.score.violation.value);
+           kDescentViolationWeight * (goal_violation(node) + node.score.violation.value);
   }
   /// Returns the lowest cost of a design that is known to meet the goal.
   double cost_to_beat() const {
@@ -182,7 +212,6 @@ class DesignSearch {
     run_parallel_tasks(count, options_.threads, options_.interrupted,
                        [&](std::size_t i, const std::atomic<bool>&) {
                          if (!is_interrupted()) task(i);
-                         return SimulatedBlock{nullptr, 1};
                        });
   }
 
@@ -288,7 +317,7 @@ class DesignSearch {
     const double bound = cost_to_beat();
     std::erase_if(moves, [&](const SearchMove& move) {
       const double price = least_price(node.topology(), today_.topology(), move);
-      const bool may_help_otherwise = space_.values_data() || spof_violation(node) > 0;
+      const bool may_help_otherwise = space_.values_data() || goal_violation(node) > 0;
       const double share = may_help_otherwise ? 1.0 : share_within_reach(node, move.tier);
       const double losses = std::max(0.0, node.score.cost.low - node.score.fixed_cost);
       return price > 0 && (node.score.fixed_cost + price + (1.0 - share) * losses >= bound ||
@@ -326,7 +355,7 @@ class DesignSearch {
     const auto promise = [&](const SearchNode* node) {
       if (violation(*best) > 0) return rank(*node);
       return std::log1p(node->score.cost.value) +
-             kExplorationViolationWeight * (node->score.violation.value + spof_violation(*node));
+             kExplorationViolationWeight * (node->score.violation.value + goal_violation(*node));
     };
     for (double improved_at_s = cpu_s_; has_time() && cpu_s_ < improved_at_s + kSearchPatience_s;) {
       SearchNodes open = all_nodes();
@@ -350,7 +379,7 @@ class DesignSearch {
       return std::pair(std::round(n->score.cost.value), n->score.unavailability);
     });
     const auto may_qualify = [&](const SearchNode& n) {
-      return n.score.violation.low + spof_violation(n) == 0;
+      return n.score.violation.low + goal_violation(n) == 0;
     };
     for (SearchNode* const node : nodes) {
       const auto same_spending = std::ranges::count_if(chosen, [&](const SearchNode* other) {
@@ -392,6 +421,7 @@ class DesignSearch {
   const DesignSearchOptions& options_;
   SearchNode today_;  ///< without a score
   SearchGoal goal_ = SearchGoal::cheapest;
+  bool requires_shown_ = false;
   std::deque<SearchNode> nodes_;
   std::map<std::string, SearchNode*> by_fingerprint_;  ///< null: the design is ruled out
   SearchSummary summary_;
@@ -431,7 +461,8 @@ SearchNode* select_among(const SearchNodes& nodes, LoadedStudy problem,
                          const DesignSearchOptions& options) {
   if (nodes.empty()) return nullptr;
   problem.study->designs.clear();
-  for (const SearchNode* const node : nodes) problem.study->designs.push_back({{}, node->loaded});
+  for (const SearchNode* const node : nodes)
+    problem.study->designs.push_back({{}, node->loaded, node->score.branch_plan});
   DesignCache designs(problem);
   PlanScheduler scheduler(designs, nullptr);
   if (!run_on_threads(scheduler, designs, options.threads, *options.interrupted)) return nullptr;
@@ -462,6 +493,9 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   space.set_values_data(values_lost_data(problem));
   DesignSearch search(space, problem, options);
   SearchNodes found = search.search(SearchGoal::cheapest);
+  SearchNode* const cheapest = found.empty() ? search.today() : found.front();
+  if (search.require_shown_objectives() && !cheapest->score.may_be_shown)
+    found = search.search(SearchGoal::cheapest);
   const auto has_spof = [](const SearchNode* node) { return node->spof_count > 0; };
   SearchNode* redundant = nullptr;
   if (std::ranges::any_of(found, has_spof)) {
@@ -473,6 +507,7 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   const SearchNode* const best = found.empty() ? search.today() : found.front();
   if (!found.empty()) append(found, search.neighbours_on_front(*found.front()));
   if (redundant != nullptr) found.push_back(redundant);
+  found.push_back(cheapest);
   sort_stably(found, {}, [](const SearchNode* node) { return node->score.fixed_cost; });
   SearchNodes finalists{search.today()};
   for (SearchNode* const node : found) add_unique(finalists, node);
@@ -480,6 +515,7 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   summary.is_complete = summary.is_complete && !*options.interrupted;
   summary.steps_to_best_guess =
       join_steps(describe_all_steps(search.today()->topology(), best->topology()));
+  summary.designs_not_shown = search.not_shown_among(finalists);
   name_searched_tiers(space, summary);
   std::vector<SearchedDesign> designs;
   for (const SearchNode* const node : finalists) {
@@ -487,6 +523,8 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
     designs.push_back({node->loaded, node->option_values});
   }
   set_finalists(space, designs, *problem.study);
+  for (std::size_t d = 0; d < finalists.size(); ++d)
+    problem.study->designs[d].branch_plan = finalists[d]->score.branch_plan;
   return problem;
 }
 

@@ -10,9 +10,10 @@
 //  - Finalists: today's design, up to six that may be the cheapest, and up to two on each side of
 //    the trade-off between spending and downtime.
 //
-// If the best design has a single point of failure, a second search with half the budget forbids
-// them. A design gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for as long
-// as it may be the best.
+// If the best design is not shown to meet the objectives and another one is, the search is repeated
+// with that requirement. If it has a single point of failure, a further search with half the budget
+// forbids them. A design gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for
+// as long as it may be the best.
 #pragma once
 
 #include <atomic>

@@ -22,6 +22,16 @@ Message summarise_errors(const LoadResult& loaded) {
   return more_errors > 0 ? Message("{}, and {} more", reason, more_errors) : reason;
 }
 
+std::shared_ptr<const CompiledDesign> with_typical_values(const CompiledDesign& design) {
+  auto typical = std::make_shared<CompiledDesign>(design);
+  typical->topology = std::make_shared<const LazilyCompiledTopology>(
+      with_typical_values(*design.topology, find_assumptions(*design.topology)));
+  typical->system = compile(*typical->topology, DistributionForm::as_written,
+                            AddManualFaultMode::no, {}, design.overload_effect);
+  typical->campaign.measure_options.only_totals = true;
+  return typical;
+}
+
 LazilyCompiledTopologyPtr DesignCache::load_design(std::size_t design) const {
   LoadResult loaded = load_design_topology(study(), *loaded_study_.base_topology, design);
   const std::string name = fmt::format("design {} ({})", design + 1, study().design_label(design));
@@ -81,6 +91,9 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
   campaign.sampling = loaded_study_.texts.rare_event_sampling_disabled ? Sampling::fixed_run_count
                                                                        : Sampling::with_rare_events;
   campaign.horizon_s = horizon_.length_s();
+  campaign.required_share_for_recovery =
+      std::pow(study().plan_settings.required_share_of_lifetimes,
+               campaign.horizon_s / topology.costs.asset_lifetime_s);
   campaign.measure_options.slo_period_s = horizon_.length_s() / horizon_.year_count();
   for (const MeasureBound& bound : study().plan_settings.bounds) {
     if (bound.measure == kAvailabilityInServiceHours.key) {
@@ -107,10 +120,11 @@ std::shared_ptr<const CompiledDesign> DesignCache::get(std::size_t design) {
   auto compiled = std::make_shared<CompiledDesign>();
   if (!topology) topology = load_design(design);
   compiled->topology = topology;
+  if (is_for_design_selection_) compiled->overload_effect = OverloadEffect::is_downtime;
   try {
     compiled->system = is_for_design_selection_
                            ? compile(*topology, DistributionForm::as_written,
-                                     AddManualFaultMode::no, {}, OverloadEffect::is_downtime)
+                                     AddManualFaultMode::no, {}, compiled->overload_effect)
                            : std::shared_ptr<const System>(topology, &topology->system());
     compiled->campaign = study().campaign;
     // Each design is measured against the objectives of its own topology.
@@ -136,6 +150,10 @@ std::shared_ptr<const BranchPlan> DesignCache::rare_event_sampling_plan_of(
       return cached->second;
   }
   const auto compiled = get(design);
+  const KnownBranchPlan& known = study().designs[design].branch_plan;
+  if (known.plan && known.horizon_s == compiled->campaign.horizon_s && !study().perturbation &&
+      !study().uses_typical_values)
+    return known.plan;
   auto plan = plan_branches(*compiled->system, compiled->campaign, compiled->warm_up,
                             compiled->topology.get(), cancelled);
   if (cancelled) return nullptr;
@@ -172,20 +190,24 @@ std::vector<SerializedBlockResult> StudyWorker::simulate_rare_event_blocks(
 std::vector<SerializedBlockResult> StudyWorker::simulate_blocks(
     std::uint32_t design, std::uint32_t first_block, std::uint32_t block_count,
     const std::atomic<bool>& cancelled) {
-  if (current_design_index_ != design) {
+  const bool is_typical = first_block >= kFirstTypicalBlock;
+  if (std::exchange(has_typical_values_, is_typical) != is_typical ||
+      current_design_index_ != design) {
     monte_carlo_worker_.reset();
     rare_event_worker_.reset();
     compiled_design_ = designs_.get(design);
+    if (is_typical) compiled_design_ = with_typical_values(*compiled_design_);
     monte_carlo_worker_ = make_plain_run_worker(
         *compiled_design_->system, compiled_design_->campaign, compiled_design_->warm_up);
     current_design_index_ = design;
     response_time_encoder_ = {};
   }
-  if (first_block >= kFirstRareEventBlock)
+  if (first_block >= kFirstRareEventBlock && !is_typical)
     return simulate_rare_event_blocks(first_block, block_count, cancelled);
   std::vector<SerializedBlockResult> results;
   for (std::uint32_t b = first_block; b < first_block + block_count; ++b) {
-    const std::uint64_t first_run = std::uint64_t{b} * kRunsPerBlock;
+    const std::uint64_t first_run =
+        std::uint64_t{is_typical ? b - kFirstTypicalBlock : b} * kRunsPerBlock;
     const auto runs = static_cast<std::uint32_t>(
         std::min<std::uint64_t>(kRunsPerBlock, max_runs_ - std::min(first_run, max_runs_)));
     SimulatedBlock block =
@@ -193,9 +215,11 @@ std::vector<SerializedBlockResult> StudyWorker::simulate_blocks(
     if (!block.summary || block.finished_run_count < runs) break;
     const std::shared_ptr<const BlockSummary> summary = std::move(block.summary);
     auto runs_summary = std::static_pointer_cast<const RunsSummary>(summary);
-    std::string new_distributions = response_time_encoder_.encode_unseen_distributions(
-        *runs_summary, compiled_design_->system->services);
-    results.push_back({design, b, runs, serialize_summary(*runs_summary),
+    std::string new_distributions = is_typical
+                                        ? ""
+                                        : response_time_encoder_.encode_unseen_distributions(
+                                              *runs_summary, compiled_design_->system->services);
+    results.push_back({design, b, is_typical ? 0 : runs, serialize_summary(*runs_summary),
                        std::move(new_distributions), std::move(runs_summary)});
   }
   return results;

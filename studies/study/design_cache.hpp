@@ -20,7 +20,11 @@ struct CompiledDesign {
   std::shared_ptr<const System> system;  ///< the compiled model of `topology`
   Campaign campaign;
   WarmUp warm_up;
+  OverloadEffect overload_effect = OverloadEffect::degrades;  ///< with which `system` was compiled
 };
+
+/// Returns `design` with typical values in place of its ideal defaults.
+std::shared_ptr<const CompiledDesign> with_typical_values(const CompiledDesign& design);
 
 /// Thrown for a design that is not a valid topology, or that cannot be simulated.
 class InvalidDesignError : public std::invalid_argument {
@@ -103,6 +107,7 @@ class StudyWorker {
   std::uint64_t max_runs_;
   /// The design for which the compiled model, the two workers and the encoder below were made.
   std::size_t current_design_index_ = static_cast<std::size_t>(-1);
+  bool has_typical_values_ = false;
   std::shared_ptr<const CompiledDesign> compiled_design_;
   std::unique_ptr<BlockWorker> monte_carlo_worker_;
   std::unique_ptr<BlockWorker> rare_event_worker_;

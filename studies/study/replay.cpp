@@ -28,9 +28,11 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
       results.store.find_design(results.stored_design_index).value().last_build_id == build_id();
   std::size_t plain_left = is_this_build ? 1 : kBlocksComparedAcrossBuilds;
   std::size_t rare_left = 1;
+  std::size_t typical_left = 1;
   std::vector<SerializedBlockResult> blocks;
   for (const StoredBlockMetadata& info : stored) {
-    std::size_t& left = info.index >= kFirstLegacyRareEventBlock ? rare_left : plain_left;
+    std::size_t& others_left = info.index >= kFirstTypicalBlock ? typical_left : rare_left;
+    std::size_t& left = info.index >= kFirstLegacyRareEventBlock ? others_left : plain_left;
     if (left == 0 || (results.block_filter && !results.block_filter(info))) continue;
     --left;
     blocks.push_back(results.store.find_block(results.stored_design_index, info.index).value());

@@ -31,8 +31,8 @@ class ReplayInterrupted : public std::runtime_error {
 };
 
 /// Returns, for each of `results`, whether this build reproduces it. Replays the largest blocks,
-/// which have the most events: one of rare-event sampling, and one of plain Monte Carlo (up to
-/// eight if another build wrote them). Throws `ReplayInterrupted`.
+/// which have the most events: one of rare-event sampling, one with typical values, and one of
+/// plain Monte Carlo (up to eight if another build wrote them). Throws `ReplayInterrupted`.
 std::vector<bool> verify_by_replay(DesignCache& designs,
                                    const std::vector<StoredDesignLocation>& results,
                                    const ReplayVerificationOptions& options);

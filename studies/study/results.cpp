@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "models/measures/summary_bytes.hpp"
+#include "studies/assessment/assessment.hpp"
+#include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/work_budgets.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/stopping.hpp"
 
@@ -46,6 +48,13 @@ void DesignResultAccumulator::request_rare_event_check(std::uint32_t min_blocks)
   rare_event_blocks_.requested = min_blocks;
 }
 
+void DesignResultAccumulator::request_typical_runs() {
+  if (!any_has_typical_values(find_assumptions(*compiled_design_->topology))) return;
+  if (!paired_runs_) paired_runs_ = summary();
+  typical_blocks_.requested =
+      static_cast<std::uint32_t>((paired_runs_->runs + kRunsPerBlock - 1) / kRunsPerBlock);
+}
+
 void DesignResultAccumulator::use_rare_event_sampling() {
   request_rare_event_check();
   uses_rare_event_sampling_ = true;
@@ -55,7 +64,8 @@ void DesignResultAccumulator::use_rare_event_sampling() {
 
 std::optional<BlockAssignment> DesignResultAccumulator::next_assignment(std::uint32_t design,
                                                                         std::uint32_t block_limit) {
-  for (BlockCounters* const sequence : {&monte_carlo_blocks_, &rare_event_blocks_}) {
+  for (BlockCounters* const sequence :
+       {&monte_carlo_blocks_, &rare_event_blocks_, &typical_blocks_}) {
     // Assign the first rare-event block alone: its worker does set-up that the others then reuse.
     const std::uint32_t limit = sequence == &rare_event_blocks_ && sequence->merged == 0
                                     ? std::min(1U, sequence->requested)
@@ -103,6 +113,15 @@ void DesignResultAccumulator::merge_ready_blocks() {
     if (const auto monte_carlo_block = pop_next_block(monte_carlo_blocks_)) {
       merge_plain_block(outcome_, *monte_carlo_block);
       per_block_means_.add_plain_block(system, *monte_carlo_block);
+      if (!paired_runs_ && (summary().runs >= kMaxInitialPlainRuns / 4 ||
+                            estimated_cpu_s(system, summary()) >= kTypicalRunsCpuBudget_s))
+        paired_runs_ = summary();
+    } else if (const auto typical_block = pop_next_block(typical_blocks_)) {
+      if (typical_runs_) {
+        typical_runs_->merge(*typical_block);
+      } else {
+        typical_runs_ = *typical_block;
+      }
     } else if (const auto rare_event_block = pop_next_block(rare_event_blocks_)) {
       add_rare_event_block(*rare_event_block);
     } else {
@@ -149,14 +168,16 @@ void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_
   monte_carlo_blocks_.requested = max_blocks();
   rare_event_blocks_.requested = kFirstLegacyRareEventBlock;
   merge_ready_blocks();
-  monte_carlo_blocks_.requested = rare_event_blocks_.requested = 0;
+  request_typical_runs();
+  merge_ready_blocks();
+  monte_carlo_blocks_.requested = rare_event_blocks_.requested = typical_blocks_.requested = 0;
   outcome_.stop_reason =
       stored_stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
   is_done_ = monte_carlo_blocks_.merged > 0;
 }
 
 void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
-  const auto& [topology, system, campaign, warm_up] = *compiled_design_;
+  const auto& [topology, system, campaign, warm_up, overload_effect] = *compiled_design_;
   std::uint64_t checkpoint = next_precision_check_block(0);
   while (checkpoint < monte_carlo_blocks_.merged)
     checkpoint = next_precision_check_block(checkpoint);
@@ -178,6 +199,8 @@ void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
 /// Requests more blocks or finishes the design, by the same rules as `run_campaign`.
 void DesignResultAccumulator::apply_stopping_rule() {
   const Campaign& campaign = compiled_design_->campaign;
+  is_done_ = typical_blocks_.requested > 0;  // they come last
+  if (is_done_) return;
   if (!outcome_.rare_event_summary) {
     apply_monte_carlo_stopping_rule();
   } else if (const NextSampler next =
@@ -193,11 +216,29 @@ void DesignResultAccumulator::apply_stopping_rule() {
   } else if (campaign.precision) {
     outcome_.stop_reason = StopReason::precision;
   }
+  if (!has_pending_blocks() && samples_rare_events(campaign.sampling) &&
+      !campaign.has_legacy_assessment)
+    request_typical_runs();
   is_done_ = !has_pending_blocks();
 }
 
+Assessment DesignResultAccumulator::assessment(
+    EstimateDetail detail, std::optional<CampaignOutcome> rare_cause_check) const {
+  Campaign campaign = compiled_design_->campaign;
+  // A design that a plan has only screened is judged like any other plain runs.
+  if (!has_started_rare_event_check_ && !outcome_.needs_rare_cause_check &&
+      !campaign.has_legacy_assessment && !outcome_.rare_event_summary)
+    campaign.sampling = Sampling::fixed_run_count;
+  SimulatedDesign design{compiled_design_->topology.get(), *compiled_design_->system, campaign,
+                         outcome_, std::move(rare_cause_check)};
+  if (!typical_runs_ || typical_runs_->runs != paired_runs_->runs) return assess(design, detail);
+  const auto typical = with_typical_values(*compiled_design_);
+  design.typical_runs.emplace(TypicalRunSums{*paired_runs_, *typical_runs_, *typical->system});
+  return assess(design, detail);
+}
+
 Estimates DesignResultAccumulator::estimates(EstimateDetail detail) const {
-  return estimate(*compiled_design_->system, compiled_design_->campaign, outcome_, detail);
+  return interim_estimates(*compiled_design_->system, compiled_design_->campaign, outcome_, detail);
 }
 
 }  // namespace nines

@@ -32,10 +32,9 @@ class DesignResultAccumulator {
   const CampaignOutcome& outcome() const { return outcome_; }
   const RunsSummary& summary() const { return outcome_.summary; }
   const BlockMeanSeries& per_block_means() const { return per_block_means_; }
-  SimulatedDesign simulated_design() const {
-    return {compiled_design_->topology.get(), *compiled_design_->system, compiled_design_->campaign,
-            outcome_};
-  }
+  Assessment assessment(EstimateDetail detail = EstimateDetail::all,
+                        std::optional<CampaignOutcome> rare_cause_check = {}) const;
+  /// See `interim_estimates`.
   Estimates estimates(EstimateDetail detail = EstimateDetail::all) const;
   /// True once the stopping rule is met. The rule is checked only at certain block counts.
   bool is_done() const { return is_done_; }
@@ -46,19 +45,22 @@ class DesignResultAccumulator {
   std::optional<BlockAssignment> next_assignment(std::uint32_t design, std::uint32_t block_limit);
   bool has_pending_blocks() const {
     return monte_carlo_blocks_.merged < monte_carlo_blocks_.requested ||
-           rare_event_blocks_.merged < rare_event_blocks_.requested;
+           rare_event_blocks_.merged < rare_event_blocks_.requested ||
+           typical_blocks_.merged < typical_blocks_.requested;
   }
   /// Raises the requested Monte Carlo blocks, and rare-event blocks if used, to `total_blocks`.
   void request_blocks_up_to(std::uint32_t total_blocks);
   /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
   void request_rare_event_check(std::uint32_t min_blocks = 1);
   bool has_started_rare_event_check() const { return has_started_rare_event_check_; }
+  /// Requests the first plain blocks again with typical values, if the design has any.
+  void request_typical_runs();
   /// Requests as many rare-event blocks as Monte Carlo blocks, and uses them in `per_block_means`.
   void use_rare_event_sampling();
   bool uses_rare_event_sampling() const { return uses_rare_event_sampling_; }
 
  private:
-  /// Counts the blocks of one sampler (Monte Carlo or rare-event), numbered from `first_block`.
+  /// Counts the blocks of one kind, numbered from `first_block`.
   struct BlockCounters {
     std::uint32_t first_block = 0;
     std::uint32_t merged = 0;
@@ -78,6 +80,9 @@ class DesignResultAccumulator {
   BlockMeanSeries per_block_means_;
   BlockCounters monte_carlo_blocks_;
   BlockCounters rare_event_blocks_{.first_block = kFirstRareEventBlock};
+  BlockCounters typical_blocks_{.first_block = kFirstTypicalBlock};
+  std::optional<RunsSummary> paired_runs_;  ///< the plain runs that `typical_runs_` repeats
+  std::optional<RunsSummary> typical_runs_;
   std::map<std::uint32_t, SerializedBlockResult> unmerged_blocks_;
   bool has_started_rare_event_check_ = false;
   bool uses_rare_event_sampling_ = false;

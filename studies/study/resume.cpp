@@ -37,7 +37,7 @@ bool is_store_finished(Store& store, DesignCache& designs) {
 StudySourceTexts with_current_sampling_rules(StudySourceTexts texts) {
   // In a store with legacy stopping, rare-event sampling is off only because its release lacked it.
   if (texts.stops_despite_sampling_warnings) texts.rare_event_sampling_disabled = false;
-  texts.stops_despite_sampling_warnings = false;
+  texts.stops_despite_sampling_warnings = texts.has_legacy_assessment = false;
   texts.undersampling_widens_differences = texts.splits_frequent_and_rare_impact = true;
   return texts;
 }

@@ -16,6 +16,10 @@ namespace nines {
 
 namespace {
 
+// Larger studies skip the check for rare causes, which takes tenths of a second per design at
+// every export.
+constexpr std::size_t kMaxDesignsForRareCauseCheck = 16;
+
 Estimates without_warnings(Estimates estimates) {
   for (ServiceEstimates& service : estimates.services) {
     service.warnings.clear();
@@ -41,9 +45,6 @@ StudyEstimates estimate_study(
                     "hint: nines study merge all.db {} … combines the shards",
                     store.path(), shard.number, shard.count, shell_quote_path(store.path())));
   }
-  // Larger studies skip the check for rare causes, which takes tenths of a second per design at
-  // every export.
-  constexpr std::size_t kMaxDesignsForRareCauseCheck = 16;
   const bool keeps_warnings = finished == FinishedEstimates::recomputed ||
                               store.study_source_texts().undersampling_widens_differences;
   StudyEstimates study_estimates;
@@ -70,12 +71,12 @@ StudyEstimates estimate_study(
     study_estimates.is_complete = study_estimates.is_complete && design.is_complete;
     if (design.runs > 0) {
       const CompiledDesign& compiled = result->compiled_design();
-      SimulatedDesign simulated = result->simulated_design();
+      std::optional<CampaignOutcome> check;
       if (keeps_warnings && design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
-        simulated.rare_cause_check = check_for_rare_causes(*compiled.topology, *compiled.system,
-                                                           compiled.campaign, result->outcome());
+        check = check_for_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
+                                      result->outcome());
       }
-      design.estimates = assess(simulated);
+      design.estimates = result->assessment(EstimateDetail::all, std::move(check));
       if (stored.stop_reason && finished == FinishedEstimates::as_saved) {
         restore_estimates(*compiled.system->model, store.saved_estimates(stored.index),
                           design.estimates);
@@ -114,12 +115,34 @@ std::string StudyEstimates::format_other_simulator_versions() const {
   return fmt::format("{}", fmt::join(names, "; "));
 }
 
+std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
+                                         const DesignResultAccumulator& result) {
+  const CompiledDesign& compiled = result.compiled_design();
+  if (compiled.campaign.has_legacy_assessment) return flatten_estimates(result.estimates());
+  std::optional<CampaignOutcome> check;
+  if (designs.size() <= kMaxDesignsForRareCauseCheck &&
+      should_check_for_rare_causes(*compiled.system, compiled.campaign, result.outcome()))
+    check.emplace(result.outcome()).branch_plan = nullptr;  // as if it had found nothing
+  return flatten_assessment(result.assessment(EstimateDetail::all, std::move(check)));
+}
+
+std::vector<NamedEstimate> rows_to_export(const Study& study, const Assessment& assessment) {
+  std::vector<NamedEstimate> rows = study.campaign.has_legacy_assessment
+                                        ? flatten_estimates(assessment)
+                                        : flatten_assessment(assessment);
+  std::erase_if(rows,
+                [&](const NamedEstimate& row) { return !reports_measure(study, row.measure); });
+  return rows;
+}
+
 bool reports_measure(const Study& study, const std::string& measure) {
   const auto matches = [&](const std::string& selected) {
     return measure == selected || measure == selected + "_p50" || measure == selected + "_p95" ||
-           measure == selected + "_p99" || measure.starts_with(selected + ":");
+           measure == selected + "_p99" || measure.starts_with(selected + ":") ||
+           measure == "typical:" + selected;
   };
-  return study.reported_measures.empty() || matches(kSamplingWarningKey) ||
+  return study.reported_measures.empty() || matches(kSamplingWarningKey) || matches("shown") ||
+         matches("assumed") || matches("not_checked") ||
          std::ranges::any_of(study.reported_measures, [&](const std::string& selected) {
            return matches(selected) || matches(per_run_key(selected).value_or(selected));
          });

@@ -44,6 +44,14 @@ StudyEstimates estimate_study(
         {},
     FinishedEstimates finished = FinishedEstimates::as_saved);
 
+/// Returns the rows that a store keeps of a design. It simulates nothing, so the warnings of a
+/// check for rare causes come only with an export.
+std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
+                                         const DesignResultAccumulator& result);
+
+/// Returns the rows that exports list of a design.
+std::vector<NamedEstimate> rows_to_export(const Study& study, const Assessment& assessment);
+
 /// True if the study is to report `measure`. Selecting a measure includes its quantiles.
 bool reports_measure(const Study& study, const std::string& measure);
 

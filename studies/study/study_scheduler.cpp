@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "studies/study/study_estimates.hpp"
 
 namespace nines {
 namespace {
@@ -113,7 +114,7 @@ void StudyScheduler::finish_design(std::uint32_t d) {
   if (design.result && store_ != nullptr && store_->is_writable()) {
     const char* reason =
         design.result->stop_reason() == StopReason::precision ? "precision" : "runs";
-    store_->finish_design(d, reason, flatten_estimates(design.result->estimates()));
+    store_->finish_design(d, reason, rows_to_store(designs_, *design.result));
   }
   if (design.result && on_design_done_) on_design_done_(d, std::move(design.result));
   design.result.reset();

@@ -7,8 +7,8 @@
 
 #include "engine/base/lists.hpp"
 
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {

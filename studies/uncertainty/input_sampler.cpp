@@ -7,17 +7,18 @@
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
+#include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
+#include "studies/run/parallel_tasks.hpp"
 
 namespace nines {
 namespace {
 
 constexpr std::uint32_t kPlainRunsIfNothingToForce = 8 * kRunsPerBlock;
 
-struct SimulatedInputSample final : BlockSummary {
+struct SimulatedInputSample {
   std::string error;                                   ///< empty if the topology is valid
   std::vector<MeanWithVariance> unavailability;        ///< by top-level service
   std::vector<MeanWithVariance> outages_per_year;      ///< by top-level service
@@ -93,8 +94,7 @@ std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
   return plan_branches(system, campaign, warm_up, &topology, cancelled);
 }
 
-/// Simulates one sample as if it were one run, so that `run_blocks` can schedule the samples.
-class InputSampler::Worker final : public BlockWorker {
+class InputSampler::Worker {
  public:
   Worker(const InputSampler& sampler, RunsPerSample runs)
       : sampler_(sampler), runs_(runs), campaign_(sampler.campaign_) {
@@ -103,25 +103,22 @@ class InputSampler::Worker final : public BlockWorker {
     campaign_.time_limit_s.reset();
   }
 
-  SimulatedBlock simulate_block(std::uint32_t sample, std::uint32_t,
-                                const std::atomic<bool>& cancelled) override {
-    auto result = std::make_unique<SimulatedInputSample>();
+  SimulatedInputSample simulate(std::size_t sample, const std::atomic<bool>& cancelled) {
+    SimulatedInputSample result;
     const LoadResult drawn = with_scaled_inputs(sampler_.loaded_, sampler_.factors_, sample);
     campaign_.seed = hash_mix(sampler_.campaign_.seed, sample + std::uint64_t{1});
     if (!drawn.topology) {
-      result->error =
+      result.error =
           fmt::format("sample {} from the uncertainty ranges gives an invalid topology:\n{}",
                       sample + 1, format_diagnostics(drawn.errors, drawn.source));
-    } else if (!simulate(*filter_topology_events(drawn.topology, sampler_.trim_), cancelled,
-                         *result)) {
-      return {};
+    } else {
+      simulate(*filter_topology_events(drawn.topology, sampler_.trim_), cancelled, result);
     }
-    return {std::move(result), 1};
+    return result;
   }
 
  private:
-  /// Returns false if cancelled.
-  bool simulate(const LazilyCompiledTopology& topology, const std::atomic<bool>& cancelled,
+  void simulate(const LazilyCompiledTopology& topology, const std::atomic<bool>& cancelled,
                 SimulatedInputSample& result) const {
     const System& system = topology.system();
     const WarmUp warm_up = check_campaign_and_find_warm_up(system, campaign_);
@@ -146,7 +143,7 @@ class InputSampler::Worker final : public BlockWorker {
                   ->simulate_block(0, plain_runs, cancelled)
                   .summary;
     }
-    if (cancelled) return false;
+    if (cancelled) return;
     for (const Service& service : sampler_.services_) {
       const BlockSummary& summary = service.uses_rare_events && rare_events ? *rare_events : *plain;
       const auto* const offered = static_cast<const RunsSummary*>(plain.get());
@@ -155,12 +152,11 @@ class InputSampler::Worker final : public BlockWorker {
                                             : offered->services[service.index].offered_requests /
                                                   offered->total_simulated_s);
     }
-    if (!plain || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return true;
+    if (!plain || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return;
     const Estimates estimates =
-        estimate(system, campaign_, static_cast<const RunsSummary&>(*plain), EstimateDetail::means);
+        interim_estimates(system, campaign_, static_cast<const RunsSummary&>(*plain));
     for (const ObjectiveEstimate& objective : estimates.objectives)
       result.objective_met_probabilities.push_back(objective.met_probability.value);
-    return true;
   }
 
   const InputSampler& sampler_;
@@ -177,9 +173,8 @@ InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, s
       factors_(
           latin_hypercube_factors(loaded.topology->uncertainty_ranges, campaign.seed, samples)) {
   const System& system = loaded.topology->system();
-  const Estimates estimates = nominal != nullptr
-                                  ? estimate(system, campaign, *nominal, EstimateDetail::means)
-                                  : Estimates{};
+  const Estimates estimates =
+      nominal != nullptr ? interim_estimates(system, campaign, *nominal) : Estimates{};
   has_objectives_ = !estimates.objectives.empty();
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     if (system.services[s].parent_service_index) continue;
@@ -200,8 +195,13 @@ bool InputSampler::simulate_until(std::size_t sample_count, RunsPerSample runs,
                                   const std::function<void(std::size_t)>& progress) const {
   for (std::size_t s = results.services.size(); s < services_.size(); ++s)
     results.services.push_back({loaded_.topology->system().services[services_[s].index].name});
-  const auto add_sample = [&](const BlockSummary& summary, std::uint32_t) {
-    const auto& sample = static_cast<const SimulatedInputSample&>(summary);
+  const std::size_t first = results.sample_count;
+  std::vector<SimulatedInputSample> samples(sample_count - first);
+  const auto simulate = [&](std::size_t i, const std::atomic<bool>& cancelled) {
+    samples[i] = Worker(*this, runs).simulate(first + i, cancelled);
+  };
+  const auto add_sample = [&](std::size_t i) {
+    const SimulatedInputSample sample = std::move(samples[i]);
     if (!sample.error.empty()) throw std::invalid_argument(sample.error);
     for (std::size_t s = 0; s < services_.size(); ++s) {
       results.services[s].unavailability.push_back(sample.unavailability[s]);
@@ -214,15 +214,8 @@ bool InputSampler::simulate_until(std::size_t sample_count, RunsPerSample runs,
     ++results.sample_count;
     if (progress) progress(results.sample_count);
   };
-  const RunBlocksOptions options{.max_runs = sample_count - results.sample_count,
-                                 .first_run = results.sample_count,
-                                 .threads = campaign_.threads,
-                                 .interrupted = campaign_.interrupted,
-                                 .time_limit_s = std::nullopt,
-                                 .runs_per_task = 1};
-  run_blocks(
-      options, [&] { return std::make_unique<Worker>(*this, runs); }, add_sample,
-      [](std::uint64_t) { return false; });
+  run_parallel_tasks(samples.size(), campaign_.threads, campaign_.interrupted, simulate,
+                     add_sample);
   return results.sample_count == sample_count;
 }
 

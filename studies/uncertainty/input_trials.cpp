@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/parallel_tasks.hpp"
 #include "studies/uncertainty/perturbed_inputs.hpp"
@@ -74,22 +75,21 @@ bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
   if (trials.empty()) return true;
   trials.push_back(0);
   const auto simulate_one = [&](std::size_t task, const std::atomic<bool>& cancelled) {
-    return SimulatedBlock{nullptr,
-                          simulate(trials_[trials[task]], batch_count, cancelled) ? 1U : 0U};
+    simulate(trials_[trials[task]], batch_count, cancelled);
   };
   return run_parallel_tasks(trials.size(), campaign_.threads, campaign_.interrupted, simulate_one);
 }
 
-bool InputTrials::simulate(Trial& trial, std::size_t batch_count,
+void InputTrials::simulate(Trial& trial, std::size_t batch_count,
                            const std::atomic<bool>& cancelled) const {
-  if (!trial.is_valid || trial.means.size() >= batch_count) return true;
+  if (!trial.is_valid || trial.means.size() >= batch_count) return;
   LazilyCompiledTopologyPtr topology = trial.topology;
   if (!topology) {
     topology = trial.text_by_offset.empty()
                    ? loaded_.topology
                    : with_input_values(loaded_, trial.text_by_offset).topology;
     trial.is_valid = topology != nullptr;
-    if (!trial.is_valid) return true;
+    if (!trial.is_valid) return;
     topology = filter_topology_events(topology, trim_);
   }
   if (runs_per_batch_.rare_event > 0 && !trial.topology) {
@@ -113,7 +113,7 @@ bool InputTrials::simulate(Trial& trial, std::size_t batch_count,
       rare_events = simulate_with_branches(system, campaign_, nominal_.warm_up, plan, batch * runs,
                                            runs, cancelled);
     }
-    if (cancelled) return false;
+    if (cancelled) return;
     if (rare_events) {  // their `event_count` is in microseconds
       const auto& summary = static_cast<const RunsSummary&>(*rare_events);
       trial.rare_event_cpu_s += 1e-6 * static_cast<double>(summary.event_count);
@@ -128,7 +128,6 @@ bool InputTrials::simulate(Trial& trial, std::size_t batch_count,
                           : sums.downtime_and_outage_sums.x / summary.total_simulated_s);
     }
   }
-  return true;
 }
 
 /// The ratio estimator and its standard error (Cochran, "Sampling Techniques", 1977, 6.4).

@@ -53,7 +53,7 @@ class InputTrials {
     std::shared_ptr<const BranchPlan> plan = {};
     double rare_event_cpu_s = 0.0;  ///< estimated, of all its batches
   };
-  bool simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
+  void simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
 
   const LoadResult& loaded_;
   Campaign campaign_;

@@ -1,6 +1,5 @@
 #include "studies/uncertainty/perturbed_inputs.hpp"
 
-#include "studies/estimate/cpu_time.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines {
@@ -25,14 +24,6 @@ LoadResult with_input_values(const LoadResult& loaded,
                        : to_expanded_document(*loaded.topology);
   replace_inputs(root, text_by_offset);
   return load_topology(loaded.source, std::move(root), loaded.data_files);
-}
-
-double estimated_cpu_s(const System& system, const CampaignOutcome& outcome) {
-  // For rare-event sampling, `events` holds the CPU time in microseconds.
-  return estimated_cpu_s(system, outcome.summary) +
-         (outcome.rare_event_summary
-              ? 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count)
-              : 0.0);
 }
 
 }  // namespace nines

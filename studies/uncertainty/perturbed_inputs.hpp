@@ -13,7 +13,4 @@ namespace nines {
 LoadResult with_input_values(const LoadResult& loaded,
                              const std::map<std::uint32_t, std::string>& text_by_offset);
 
-/// Includes the CPU time of the rare-event sampling in `outcome`.
-double estimated_cpu_s(const System& system, const CampaignOutcome& outcome);
-
 }  // namespace nines

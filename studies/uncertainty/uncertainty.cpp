@@ -5,13 +5,12 @@
 #include <stdexcept>
 #include <utility>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
 #include "studies/uncertainty/influence.hpp"
 #include "studies/uncertainty/input_draws.hpp"
 #include "studies/uncertainty/input_sampler.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
 #include "studies/uncertainty/regression.hpp"
 
 namespace nines {
@@ -239,7 +238,7 @@ std::optional<InputUncertainty> predict_from_influences(
   const LazilyCompiledTopology& topology = *loaded.topology;
   const InputSampler sampler(loaded, campaign, kPredictedInputSamples, trim, &outcome);
   const Estimates estimates =
-      estimate(topology.system(), campaign, outcome, EstimateDetail::with_causes);
+      interim_estimates(topology.system(), campaign, outcome, EstimateDetail::with_causes);
   std::vector<TrialMeasure> measures;
   for (const InputSampler::Service& service : sampler.services()) {
     measures.push_back({service.index, service.is_judged_by_requests,

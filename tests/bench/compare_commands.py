@@ -47,11 +47,12 @@ def main() -> None:
     parser.add_argument("old", help="path of the older program")
     parser.add_argument("new", help="path of the newer program")
     parser.add_argument("topologies", type=pathlib.Path, nargs="*", help="further files to run")
+    parser.add_argument("--command", default="run", help="what to do with these files")
     parser.add_argument("--services", type=int, nargs="*", default=[30, 100, 300, 1000])
     parser.add_argument("--limit", type=int, default=60, help="seconds until a command is stopped")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        commands = [["run", str(path), "--threads=1"] for path in options.topologies]
+        commands = [[options.command, str(path), "--threads=1"] for path in options.topologies]
         for count in options.services:
             path = pathlib.Path(folder, f"{count}-services.json")
             path.write_text(cluster_json(count))

@@ -307,6 +307,8 @@ void combine_estimators(const System& system, const Campaign& campaign,
     for (const DowntimeOrLossMetric& metric : related) {
       metric.missed_impact_in(combined) =
           measure_missed_impact(outcome, metric.impact_index, metric.per_run_to_metric_unit);
+      if (campaign.has_legacy_assessment)
+        metric.missed_impact_in(combined).of_another_worst_run = 0;
       widen_for_cut_short_excursions(outcome, metric, combined);
     }
   }
@@ -403,24 +405,6 @@ void warn_of_undersampled_causes(const System& system, const Campaign& campaign,
                   metric.measure_key(),
                   undersampled.total_amount_per_run * metric.per_run_to_metric_unit / e.high});
     }
-  }
-}
-
-void warn_of_unchecked_causes(const System& system, const Campaign& campaign,
-                              CampaignOutcome outcome, Estimates& plain) {
-  outcome.needs_rare_cause_check = true;
-  const Estimates widened = estimate(system, campaign, outcome, EstimateDetail::means);
-  const auto copy_warnings = [](const auto& from, auto& to) {
-    for (SamplingWarning warning : from.warnings) {
-      warning.reason = SamplingWarning::Reason::not_checked;
-      if (std::ranges::count(to.warnings, warning.causes, &SamplingWarning::causes) == 0)
-        to.warnings.push_back(std::move(warning));
-    }
-  };
-  for (std::size_t s = 0; s < plain.services.size(); ++s)
-    copy_warnings(widened.services[s], plain.services[s]);
-  for (std::size_t g = 0; g < plain.groups.size(); ++g) {
-    if (plain.groups[g].losses) copy_warnings(*widened.groups[g].losses, *plain.groups[g].losses);
   }
 }
 

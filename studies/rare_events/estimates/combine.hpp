@@ -31,8 +31,4 @@ PlainAndRareEventEstimates estimate_separately(const System& system, const Campa
 void warn_of_undersampled_causes(const System& system, const Campaign& campaign,
                                  const CampaignOutcome& outcome, Estimates& plain);
 
-/// The same where rare-event sampling was given up, judging by the worst case of each rare cause.
-void warn_of_unchecked_causes(const System& system, const Campaign& campaign,
-                              CampaignOutcome outcome, Estimates& plain);
-
 }  // namespace nines

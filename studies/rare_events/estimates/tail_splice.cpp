@@ -181,7 +181,8 @@ MissedByPlainRuns measure_missed_impact(const CampaignOutcome& outcome, std::siz
     of_rare_causes = missed_by_cause(outcome, plain_keyed.at(kFailedRequestsByCause),
                                      branch_keyed.at(kFailedRequestsByCause));
   }
-  return {scale * excess, scale * error, scale * of_rare_causes};
+  return {scale * excess, scale * error, scale * of_rare_causes,
+          scale * (sums.max_x - mean) / static_cast<double>(plain.runs)};
 }
 
 }  // namespace nines

@@ -23,6 +23,7 @@ constexpr double kMaxRareDrawBranchCpuRatio = 8.0;
 // Replaces both upper limits if runs are slow, since only a few could be afforded otherwise.
 constexpr double kSlowRunBranchCpuRatio = 0.5;
 constexpr double kCoverageBranchCpuRatio = 0.5;
+constexpr double kBriefCoverageBranchCpuRatio = 3.0;
 // Branches for a cause that is blamed for later failures = this * the share of time that it lasts.
 constexpr double kBranchesPerBlamedTimeShare = 100.0;
 // The lowest factor on the priority of an impact that the trunks already observe.
@@ -55,12 +56,14 @@ std::vector<double> predicted_impact_by_impairment_type(const FailureSets& sets,
 
 }  // namespace
 
-BranchBudgetAllocator::BranchBudgetAllocator(const System& system,
+BranchBudgetAllocator::BranchBudgetAllocator(const System& system, const Campaign& campaign,
                                              const RareEventSourceList& sources,
                                              const RarityAndBlameRules& rules)
     : random_sources_(sources),
       episode_rules_(rules),
       impairment_type_count_(sources.impairment_type_count()),
+      coverage_cpu_ratio_(campaign.has_brief_rare_event_sampling ? kBriefCoverageBranchCpuRatio
+                                                                 : kCoverageBranchCpuRatio),
       guessed_cpu_per_branch_us_(1.0 + 20.0 * cpu_per_event_us(system) +
                                  0.005 * static_cast<double>(system.model->event_source_count())),
       strata_(impairment_type_count_ + sources.size()),
@@ -332,8 +335,7 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
       coverage_us += branches_per_source(group) * cpu_per_branch_us(i);
   }
   // At least two blocks, because the confidence intervals of quantiles compare blocks.
-  const double runs =
-      std::max(2.0 * runs_per_block, coverage_us / (kCoverageBranchCpuRatio * run_us));
+  const double runs = std::max(2.0 * runs_per_block, coverage_us / (coverage_cpu_ratio_ * run_us));
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
       const double max_branches = i < impairment_type_count_ ? kMaxCoverageBranchesPerImpairment

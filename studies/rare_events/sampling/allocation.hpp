@@ -31,8 +31,8 @@ struct BranchAllocation {
 class BranchBudgetAllocator {
  public:
   /// `sources` and `rules` must outlive the allocator.
-  BranchBudgetAllocator(const System& system, const RareEventSourceList& sources,
-                        const RarityAndBlameRules& rules);
+  BranchBudgetAllocator(const System& system, const Campaign& campaign,
+                        const RareEventSourceList& sources, const RarityAndBlameRules& rules);
 
   /// Records one pilot branch. `mean_branch_count` is the pilot's own allocation for `stratum`.
   void add_pilot_branch(std::uint32_t stratum, double mean_branch_count,
@@ -81,6 +81,7 @@ class BranchBudgetAllocator {
   const RareEventSourceList& random_sources_;
   const RarityAndBlameRules& episode_rules_;
   std::uint32_t impairment_type_count_;
+  double coverage_cpu_ratio_;
   double guessed_cpu_per_branch_us_;
   std::vector<StratumPilotTotals> strata_;
   /// By `ImpactIndexer` index: total of the current run's branches.

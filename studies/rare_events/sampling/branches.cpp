@@ -24,6 +24,7 @@ constexpr double kRareThresholdPerRun = 0.3;
 constexpr double kMinNaturalEventsPerBlock = 8.0;
 // A block of a slow model ends early, so that the stopping rule is checked promptly.
 constexpr double kTrunkCpuBudgetPerBlock_us = 4e4;
+constexpr double kTrunkCpuBudgetPerBriefBlock_us = 5e3;
 constexpr std::uint32_t kMinRunsPerBlock = 4;
 // Two pilot phases measure variance and CPU cost, to decide where branches are most useful.
 constexpr double kFirstPilotCpuBudget_us = 1e4;
@@ -61,8 +62,10 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
       measure_draw_rates(system, plan.sources, campaign, cancelled);
   const double events = draw_rates.events_per_run * (1.0 + warm_up.length_s / campaign.horizon_s);
   const double trunk_us = run_setup_cpu_us(*system.model) + events * cpu_per_event_us(system);
+  const double block_us = campaign.has_brief_rare_event_sampling ? kTrunkCpuBudgetPerBriefBlock_us
+                                                                 : kTrunkCpuBudgetPerBlock_us;
   plan.runs_per_block = static_cast<std::uint32_t>(
-      std::clamp<double>(kTrunkCpuBudgetPerBlock_us / trunk_us, kMinRunsPerBlock, kRunsPerBlock));
+      std::clamp<double>(block_us / trunk_us, kMinRunsPerBlock, kRunsPerBlock));
   plan.pilot_cpu_per_thinning_us = trunk_us > kSlowRunCpu_us
                                        ? std::min(trunk_us, kMaxPilotCpuPerThinning_us)
                                        : kMaxPilotCpuPerThinning_us;
@@ -70,7 +73,7 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
       std::max(kRareThresholdPerRun, kMinNaturalEventsPerBlock / plan.runs_per_block);
   plan.rules = choose_episode_rules(system, plan.sources, plan.failure_sets, campaign, draw_rates,
                                     rare_threshold_per_run);
-  plan.allocation = BranchBudgetAllocator(system, plan.sources, plan.rules)
+  plan.allocation = BranchBudgetAllocator(system, campaign, plan.sources, plan.rules)
                         .initial_allocation(plan.failure_sets, trunk_us);
   plan.excursion_budget = ExcursionBudget(ImpactIndexer(system).index_count(), trunk_us);
   if (plan.usual_states) return;
@@ -151,10 +154,11 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
       std::ranges::any_of(plan.rules.by_random_source, &RarityAndBlameRules::SourceRule::is_rare);
   if (plan.failure_sets.all().empty() && sources.spare_stocks().empty() && !has_rare_draws)
     return nullptr;
-  BranchBudgetAllocator allocator(system, sources, plan.rules);
+  BranchBudgetAllocator allocator(system, campaign, sources, plan.rules);
   std::uint32_t first_run = kFirstBranchPilotRunNumber;
   for (const double cpu_budget_us : {kFirstPilotCpuBudget_us, kSecondPilotCpuBudget_us}) {
-    const PilotPhase phase{std::exchange(first_run, first_run + kMaxPilotRuns), cpu_budget_us,
+    const PilotPhase phase{std::exchange(first_run, first_run + kMaxPilotRuns),
+                           (campaign.has_brief_rare_event_sampling ? 0.5 : 1.0) * cpu_budget_us,
                            1e6 * max_cpu_s};
     if (!run_branch_pilot(system, campaign, warm_up, phase, allocator, plan, cancelled))
       return std::nullopt;

@@ -141,8 +141,11 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
     {"probability", "Probability, from 0 to 1"},
     {"problem", "Why the design is invalid; absent if it is valid"},
     {"simulator", "Versions of nines that simulated the design; absent if only this version did"},
+    {"rare_causes_may_be_missing",
+     "Present if a confidence interval of this design may be too narrow"},
     {"reason",
-     "Reason for the warning: undersampled, not_sampled, disagreement, cut_short or not_checked"},
+     "Reason for the warning: undersampled, not_sampled, disagreement, cut_short, not_checked or "
+     "check_skipped"},
     {"residual", "Numerical residual of the solution, in probability of the down states"},
     {"risk_achievement",
      "Risk achievement worth: factor by which unavailability rises if the component is always "

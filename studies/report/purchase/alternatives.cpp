@@ -125,6 +125,7 @@ std::string cheaper_design_text(const PurchaseReportFormatter& p, const Candidat
   const std::string text = design_name_html(p, design) + ": " + money_comparison_text(p, design) +
                            data_loss_comparison_text(p, design) + " " +
                            capitalise(yearly_downtime_text(p, design));
+  if (design.is_not_shown()) return text + i18n("; not shown to meet the objectives.");
   if (design.compliance == ObjectiveCompliance::inconclusive) {
     return text + i18n("; may not meet the objectives.");
   }

@@ -111,6 +111,8 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
     return html_tag("span", i18n("invalid"), "miss") +
            html_tag("small", escape_html(assessment.invalid_reason.english()));
   }
+  if (d.is_not_shown() && (assessment.is_set_aside || p.is_single_design()))
+    return i18n("not shown");
   if (&d == p.best_design() && p.has_conclusive_choice())
     return p.is_single_design() ? i18n("meets") : i18n.in_context("verdict")("chosen");
   if (d.compliance == ObjectiveCompliance::misses) {

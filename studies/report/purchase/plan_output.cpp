@@ -168,7 +168,11 @@ bool misses_availability(const DesignAssessment& d) {
 }
 
 /// Explains the verdict on a design in a few words.
-std::string verdict_reason(const DesignAssessment& d, const PlanResult& result, double lifetime_s) {
+std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
+                           const PurchaseAnalysis& purchase, double lifetime_s) {
+  if (purchase.designs[d.design_index].is_not_shown() &&
+      (d.is_set_aside || d.verdict == nines::DesignVerdict::feasible))
+    return "NOT SHOWN";
   const std::string overload = allowed_overload_text(d);
   switch (d.verdict) {
     case nines::DesignVerdict::feasible:
@@ -331,7 +335,8 @@ std::vector<std::string> design_table_cells(const DesignAssessment& d, std::size
                                  format_duration(d.unavailability * kYear_s)};
   for (const ServiceEstimates& s : d.estimates.services) {
     if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
-    cells.push_back(format_interval(s.downtime_per_year_s, format_duration));
+    cells.push_back(format_interval(s.downtime_per_year_s, format_duration) +
+                    (may_lack_rare_causes(d.estimates) ? " !" : ""));
     break;
   }
   for (const ObjectiveResult& o : d.objectives) {
@@ -345,22 +350,6 @@ std::vector<std::string> design_table_cells(const DesignAssessment& d, std::size
   }
   cells.push_back(format_integer(d.runs));
   return cells;
-}
-
-/// Returns the most available of the infeasible designs that are cheaper than the chosen design and
-/// not on the Pareto front.
-std::vector<const DesignAssessment*> best_cheaper_infeasible_designs(const PlanResult& result) {
-  constexpr std::size_t kMaxMisses = 3;
-  const double chosen_cost =
-      result.chosen_index ? result.designs[*result.chosen_index].cost_per_year : HUGE_VAL;
-  std::vector<const DesignAssessment*> misses;
-  for (const DesignAssessment& d : result.designs) {
-    const bool is_miss = d.verdict == nines::DesignVerdict::infeasible && d.runs > 0;
-    if (is_miss && !d.is_pareto_optimal && d.cost_per_year < chosen_cost) misses.push_back(&d);
-  }
-  sort_stably(misses, {}, &DesignAssessment::unavailability);
-  misses.resize(std::min(misses.size(), kMaxMisses));
-  return misses;
 }
 
 /// Returns the header of the column that shows how often `o` is met, and its text in the legend.
@@ -384,15 +373,12 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
                                const PurchaseAnalysis& purchase, double lifetime_s,
                                const AnsiStyle& style) {
   std::vector<const DesignAssessment*> shown;
-  constexpr std::size_t kMaxDesignsToListAll = 12;
-  const bool list_all = study.search || result.designs.size() <= kMaxDesignsToListAll;
+  bool has_misses = false;
   for (const DesignAssessment& d : result.designs) {
-    if (list_all || d.is_pareto_optimal || result.chosen_index == d.design_index)
-      shown.push_back(&d);
+    if (d.is_listed) shown.push_back(&d);
+    has_misses |= d.is_listed && !d.is_pareto_optimal && result.chosen_index != d.design_index;
   }
-  const auto misses =
-      list_all ? std::vector<const DesignAssessment*>{} : best_cheaper_infeasible_designs(result);
-  append(shown, misses);
+  const bool list_all = shown.size() == result.designs.size();
   sort_stably(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
     return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
            std::pair(!b->invalid_reason.empty(), b->cost_per_year);
@@ -430,18 +416,17 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
       cells.push_back(label.value_or("·"));
     for (std::string& cell : design_table_cells(*d, metric_columns))
       cells.push_back(std::move(cell));
-    const bool is_not_shown = result.chosen_index == d->design_index &&
-                              d->verdict == nines::DesignVerdict::feasible &&
-                              purchase.objective_not_shown() != nullptr;
-    cells.push_back(is_not_shown ? "NOT SHOWN" : verdict_reason(*d, result, lifetime_s));
+    cells.push_back(verdict_reason(*d, result, purchase, lifetime_s));
     table.add_row(cells);
   }
+  if (std::ranges::any_of(shown, may_lack_rare_causes, &DesignAssessment::estimates))
+    legend += "  !: rare causes may be missing; `nines run` samples them for longer\n";
   const std::string title =
       list_all
           ? "\n"
           : "\n" + style.bold("Designs that no other design beats on both cost and availability") +
-                style.faint(misses.empty() ? " (estimated Pareto front)"
-                                           : " (estimated Pareto front), and near misses") +
+                style.faint(!has_misses ? " (estimated Pareto front)"
+                                        : " (estimated Pareto front), and near misses") +
                 "\n";
   return title + table.render(style, text_columns) + (legend.empty() ? "" : style.faint(legend));
 }
@@ -484,10 +469,10 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
         {"verdict", verdict_name(d.verdict)}, {"runs", d.runs},
         {"on_front", d.is_pareto_optimal},    {"cost_per_year", nullptr},
         {"unavailability", nullptr}};
-    entry["reason"] =
-        result.chosen_index == d.design_index && result.is_conclusive
-            ? "chosen"
-            : verdict_reason(d, result, loaded.base_topology->topology->costs.asset_lifetime_s);
+    entry["reason"] = result.chosen_index == d.design_index && result.is_conclusive
+                          ? "chosen"
+                          : verdict_reason(d, result, purchase,
+                                           loaded.base_topology->topology->costs.asset_lifetime_s);
     if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason.english();
     if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
     if (d.yearly_cost_above_chosen_design)
@@ -500,13 +485,16 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
       entry["unavailability"] = estimate_json(s.unavailability);
     }
     if (d.runs > 0) entry["objectives"] = objectives_json(d);
+    entry["strict_verdict"] = purchase.designs[d.design_index].strict_verdict_name();
+    if (may_lack_rare_causes(d.estimates)) entry["rare_causes_may_be_missing"] = true;
     json["designs"].push_back(std::move(entry));
   }
   add_purchase_json(purchase, json);
   return json.dump(2) + "\n";
 }
 
-std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
+std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result,
+                     const PurchaseAnalysis& purchase) {
   const Study& study = *loaded.study;
   const auto row_of = [&](const DesignAssessment& d) {
     const std::optional<Estimate> met = share_of_years_meeting_availability(d);
@@ -517,7 +505,9 @@ std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
                {"runs", d.runs},
                {"cost_per_year", d.cost_per_year},
                {"unavailability", d.unavailability},
-               {"availability_met_in_years", met ? Json(met->value) : Json()}}});
+               {"availability_met_in_years", met ? Json(met->value) : Json()},
+               {"strict_verdict", purchase.designs[d.design_index].strict_verdict_name()},
+               {"rare_causes_may_be_missing", may_lack_rare_causes(d.estimates)}}});
   };
   std::vector<Row> rows{row_of({})};
   for (const DesignAssessment& d : result.designs) rows.push_back(row_of(d));

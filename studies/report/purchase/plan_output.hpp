@@ -13,6 +13,7 @@ std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s);
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const std::string& design_path = {});
-std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result);
+std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result,
+                     const PurchaseAnalysis& purchase);
 
 }  // namespace nines::report

@@ -206,10 +206,8 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   if (!purchase.chosen_or_closest_design_index) return;
   if (purchase.chosen_index) {
     add_assumptions_json(plan, purchase.checked_assessment());
-    const bool is_met =
-        purchase.objective_not_shown() == nullptr &&
-        purchase.designs[*purchase.chosen_index].compliance == ObjectiveCompliance::meets;
-    plan["strict_verdict"] = is_met ? "met" : "not_shown";
+    const std::string_view verdict = purchase.designs[*purchase.chosen_index].strict_verdict_name();
+    plan["strict_verdict"] = verdict == "met" ? "met" : "not_shown";
   }
   if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
     const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;

@@ -6,6 +6,7 @@
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/review/review_output.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -52,6 +53,7 @@ Json data_change_json(const ReviewedDataChange& reviewed) {
           {"locations", locations_json(change)},
           {"lost_writes_before_per_year", estimate_json(reviewed.lost_writes_before)},
           {"lost_writes_after_per_year", estimate_json(reviewed.lost_writes_after)},
+          {"saves_writes_per_year", estimate_json(reviewed.saved_writes)},
           {"saves_per_year_s", estimate_json(reviewed.saved_s)}};
 }
 
@@ -79,7 +81,9 @@ Json data_change_schema(const Json& estimate) {
        {"lost_writes_after_per_year", with_description(estimate, "The same with the change")},
        {"saves_per_year_s",
         with_description(estimate, "Failed requests of the entry that gains least")}},
-      {{"price_per_year", price_schema()}});
+      {{"price_per_year", price_schema()},
+       {"saves_writes_per_year", with_description(estimate, "The difference in lost writes")},
+       {"rare_causes_may_be_missing", kBooleanType}});
 }
 
 Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) {
@@ -104,6 +108,7 @@ Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) 
   json["saves_per_year_s"] = Json::object();
   for (std::size_t entry = 0; entry < reviewed.saved_s.size(); ++entry)
     json["saves_per_year_s"][review.entries[entry].name] = estimate_json(reviewed.saved_s[entry]);
+  if (reviewed.may_lack_rare_causes) json["rare_causes_may_be_missing"] = true;
   if (!reviewed.error.empty()) json["problem"] = reviewed.error;
   return json;
 }
@@ -136,6 +141,7 @@ Json reviewed_change_schema(const Json& estimate) {
        {"follows", text("The id of the change that must be made first")},
        {"includes_prerequisites",
         with_description(kBooleanType, "Whether the saving includes the changes that it follows")},
+       {"rare_causes_may_be_missing", kBooleanType},
        {"problem", text("Why the changed topology is invalid")}});
 }
 
@@ -166,8 +172,11 @@ std::string review_json(const Review& review, const ImportResult& imported,
   for (const ReviewedDataChange& change : review.data_changes) {
     Json entry = data_change_json(change);
     add_price_json(change.change, entry);
+    if (change.may_lack_rare_causes) entry["rare_causes_may_be_missing"] = true;
     json["data_changes"].push_back(std::move(entry));
   }
+  if (may_lack_rare_causes(review.original)) json["rare_causes_may_be_missing"] = true;
+  add_assumptions_json(json, review.original);
   json["remains"] = Json::array();
   for (const Message& risk : imported.remaining_risks) json["remains"].push_back(risk.english());
   return json.dump(2) + "\n";
@@ -196,17 +205,20 @@ std::string review_output_schema() {
       "result of nines review",
       command_output_schema(
           "review", required,
-          {{"stopped_by", {{"enum", {"time", "interrupt"}}}},
-           {"first_advice_changes_if",
-            with_description(
-                object_schema_of(
-                    {{"input", with_description(kStringType, "The guessed input")},
-                     {"value", with_description(kStringType, "An end of its uncertainty range")},
-                     {"better_change", with_description(kStringType, "The id of the change")}}),
-                "A plausible value of a guessed input at which another change saves more")},
-           {"lost_writes_per_year", with_description(estimate, "With the files as they are")},
-           {"data_changes", with_description(array_schema_of(data_change_schema(estimate)),
-                                             "Changes that reduce lost writes")}}));
+          with_assumption_schemas(
+              {{"stopped_by", {{"enum", {"time", "interrupt"}}}},
+               {"rare_causes_may_be_missing", kBooleanType},
+               {"first_advice_changes_if",
+                with_description(
+                    object_schema_of(
+                        {{"input", with_description(kStringType, "The guessed input")},
+                         {"value",
+                          with_description(kStringType, "An end of its uncertainty range")},
+                         {"better_change", with_description(kStringType, "The id of the change")}}),
+                    "A plausible value of a guessed input at which another change saves more")},
+               {"lost_writes_per_year", with_description(estimate, "With the files as they are")},
+               {"data_changes", with_description(array_schema_of(data_change_schema(estimate)),
+                                                 "Changes that reduce lost writes")}})));
 }
 
 }  // namespace nines::report

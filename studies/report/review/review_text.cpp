@@ -12,6 +12,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/summary/assumed.hpp"
 
 namespace nines::report {
 namespace {
@@ -64,7 +65,8 @@ class ReviewWriter {
     }
     if (review_.lost_writes) {
       text.notes.push_back(
-          {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes))});
+          {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes)) +
+                                     writes_interval(" ({}: {} to {})", *review_.lost_writes)});
     }
     for (const ReviewedDataChange& change : review_.data_changes) {
       text.notes.push_back({i18n_("Data"), data_advice(change)});
@@ -79,6 +81,7 @@ class ReviewWriter {
           {i18n_("Caution"),
            i18n_("`--set` overrides a change that alters the same value, which then saves less")});
     }
+    add_caveats(text.notes);
     if (!review_.is_complete) {
       text.notes.push_back(
           {i18n_("Stopped"),
@@ -215,6 +218,29 @@ class ReviewWriter {
     return format_two_significant_digits(lost.value);
   }
 
+  /// Returns "" if the interval has no upper limit.
+  std::string writes_interval(const char* pattern, const Estimate& e) const {
+    if (std::isinf(e.high)) return {};
+    const bool needs_more_digits =
+        format_two_significant_digits(e.low) == format_two_significant_digits(e.high);
+    const auto limit = [&](double x) {
+      return needs_more_digits ? format_number(x) : format_two_significant_digits(x);
+    };
+    return i18n_(pattern, interval_label(), limit(e.low), limit(e.high));
+  }
+
+  void add_caveats(std::vector<ReviewLine>& notes) const {
+    if (may_lack_rare_causes(review_.original) ||
+        std::ranges::any_of(changes_with(ChangeVerdict::advised),
+                            &ReviewedChange::may_lack_rare_causes) ||
+        std::ranges::any_of(review_.data_changes, &ReviewedDataChange::may_lack_rare_causes)) {
+      notes.push_back({i18n_("Caution"), i18n_("Rare causes may be missing from these figures; "
+                                               "`nines compare` samples them for longer")});
+    }
+    const std::string assumed = assumed_text(i18n_, review_.original);
+    if (imported_.topology_folder && !assumed.empty()) notes.push_back({i18n_("Assumed"), assumed});
+  }
+
   std::string data_advice(const ReviewedDataChange& reviewed) const {
     const CandidateChange& change = reviewed.change;
     const Estimate& saved_s = reviewed.saved_s;
@@ -226,8 +252,10 @@ class ReviewWriter {
     std::string text =
         i18n_(imported_.topology_folder ? "{}: {}. If you {}, {} writes a year are lost, not {}"
                                         : "{}: {}. With {}, {} writes a year are lost, not {}",
-              where(change.locations), i18n_(change.finding), i18n_(change.title),
-              writes(reviewed.lost_writes_after), writes(reviewed.lost_writes_before));
+              change.locations.empty() ? change.subject : where(change.locations),
+              i18n_(change.finding), i18n_(change.title), writes(reviewed.lost_writes_after),
+              writes(reviewed.lost_writes_before));
+    text += writes_interval(" ({}: {} to {} fewer)", reviewed.saved_writes);
     text += saved_s.high < 0 ? i18n_(", and requests fail for {} more", minutes(-saved_s.value))
                              : i18n_(", and no more requests fail measurably");
     text += imported_.topology_folder

@@ -356,7 +356,7 @@ std::string report_json(const RunReportData& report) {
 }
 
 std::string report_csv(const RunReportData& report, bool dataframe_csv) {
-  std::vector<NamedEstimate> estimates = flatten_estimates(report.estimates);
+  std::vector<NamedEstimate> estimates = flatten_assessment(report.estimates);
   auto at = std::ranges::find_if(
       estimates, [](const NamedEstimate& f) { return f.measure.starts_with("objective_"); });
   for (std::size_t s = 0;

@@ -14,6 +14,7 @@
 #include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/run/text_sections.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/summary.hpp"
 
 namespace nines::report {
 namespace {
@@ -575,23 +576,8 @@ std::string sampling_warnings_text(const std::vector<SamplingWarning>& warnings,
           "too few samples of {}, which occurs once in {} and causes about {} % of the {}", name,
           format_duration(warning.mean_time_between_occurrences_s),
           format_whole_percent(std::min(1.0, warning.cause_share_of_estimate)), metric);
-    } else if (warning.reason == SamplingWarning::Reason::not_checked) {
-      text = fmt::format("the check for rare causes was too slow; {} may be missing from the {}",
-                         name, metric);
-    } else if (warning.reason == SamplingWarning::Reason::cut_short) {
-      text = fmt::format(
-          "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "
-          "the {} allows for it",
-          metric);
-    } else if (warning.reason == SamplingWarning::Reason::not_sampled) {
-      text =
-          fmt::format("too few samples of {}; the confidence interval of the {} was widened for it",
-                      name, metric);
     } else {
-      text = fmt::format(
-          "plain Monte Carlo and rare-event sampling disagree on {}; the confidence interval of "
-          "the {} covers both",
-          name, metric);
+      text = sampling_warning_text(Localiser(Language::english), warning);
     }
     out += wrapped_warning_text(text, style);
   }

@@ -8,6 +8,8 @@
 namespace nines::report {
 namespace {
 
+Json strict_verdict_schema() { return {{"enum", {"met", "missed", "not_shown"}}}; }
+
 /// Adds the "estimates" and "differences" lists to the schema properties of a design.
 Json with_estimate_list_schemas(Json design) {
   const Json difference =
@@ -35,6 +37,12 @@ Json lifetime_costs_schema(const Json& estimate) {
        {"lost_data",
         with_description(estimate, "Cost of lost acknowledged writes and of data losses")},
        {"all", with_description(estimate, "Total cost")}});
+}
+
+Json bound_schema() {
+  return object_schema_of(
+      {{"measure", kStringType}, {"tolerance", kNumberType}},
+      {{"at_least", kNumberType}, {"at_most", kNumberType}, {"service", kStringType}});
 }
 
 Json sensitivity_trial_schema(const Json& chosen) {
@@ -98,6 +106,8 @@ std::string study_export_schema() {
       with_assumption_schemas(
           {{"problem", kStringType},
            {"simulator", kStringType},
+           {"strict_verdicts", with_description(map_schema_of(strict_verdict_schema()),
+                                                "By objective, as in `nines run`")},
            {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}}));
   const Json required = {{"seed", kUnsignedType},
                          {"confidence", kNumberType},
@@ -127,9 +137,6 @@ static Json forecast_year_schema(const Json& estimate) {
 
 std::string plan_output_schema() {
   const Json estimate = nullable(object_schema_of(schema_properties_of_row(to_row(Estimate{}))));
-  const Json bound = object_schema_of(
-      {{"measure", kStringType}, {"tolerance", kNumberType}},
-      {{"at_least", kNumberType}, {"at_most", kNumberType}, {"service", kStringType}});
   const Json objective =
       object_schema_of({{"measure", kStringType}}, {{"at_least", kNumberType},
                                                     {"at_most", kNumberType},
@@ -153,6 +160,8 @@ std::string plan_output_schema() {
        {"cost_per_year", estimate},
        {"unavailability", estimate},
        {"misses", kStringType},
+       {"strict_verdict", with_description(strict_verdict_schema(), "On all objectives")},
+       {"rare_causes_may_be_missing", kBooleanType},
        {"costs_more_by_per_year", kNumberType},
        {"availability_met_in_runs", kNumberType},
        {"reason",
@@ -172,7 +181,7 @@ std::string plan_output_schema() {
   const Json optional = {
       {"input_hash", kStringType},
       {"horizon_s", kNumberType},
-      {"objectives", array_schema_of(bound)},
+      {"objectives", array_schema_of(bound_schema())},
       {"lifetime_s", with_description(kNumberType, "Equipment lifetime in seconds")},
       {"currency", kStringType},
       {"strict_verdict",

@@ -80,7 +80,9 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
         formatter.absolute_value_text(d->measure, d->baseline.value),
         formatter.absolute_value_text(d->measure, d->alternative.value),
         is_same
-            ? "none"
+            ? (may_lack_rare_causes(baseline.estimates) || may_lack_rare_causes(design.estimates)
+                   ? "none seen"
+                   : "none")
             : fmt::format("{} ({}){}", formatter.signed_value_text(d->measure, d->difference.value),
                           formatter.interval_text(d->measure, d->difference),
                           d->is_significant() ? "" : ", not significant"));
@@ -217,15 +219,9 @@ std::string comparison_markdown(const Comparison& comparison,
   for (const std::string& sentence : first_n(sentences, kMaxCommentRows))
     out += "- " + sentence + "\n";
   if (!sentences.empty()) out += "\n";
-  const bool may_be_too_narrow =
-      std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
-        return std::ranges::any_of(design.estimates.services, may_underestimate_downtime) ||
-               std::ranges::any_of(design.estimates.groups,
-                                   [](const auto& g) { return !sampling_warnings_of(g).empty(); });
-      });
-  if (may_be_too_narrow) {
+  if (std::ranges::any_of(comparison.designs, may_lack_rare_causes, &ComparedDesign::estimates)) {
     out +=
-        "The runs may have missed rare, long outages, so the confidence intervals may be too "
+        "The runs may have missed rare outages or losses, so the confidence intervals may be too "
         "narrow.\n\n";
   }
   if (baseline.outcome.stop_reason != StopReason::run_limit)

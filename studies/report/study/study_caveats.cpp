@@ -11,22 +11,38 @@
 namespace nines::report {
 namespace {
 
-bool may_lack_rare_causes(const EstimatedDesign& design) {
-  const auto may_lack_outages = [](const ServiceEstimates& s) {
-    return !s.parent_service_index &&
-           (may_underestimate_downtime(s) || (s.no_downtime_seen && std::isfinite(s.nines.low)));
+bool needs_rare_event_sampling(const EstimatedDesign& design) {
+  const auto has_unseen_outages = [](const ServiceEstimates& s) {
+    return !s.parent_service_index && s.no_downtime_seen && std::isfinite(s.nines.low);
   };
-  const auto may_lack_losses = [](const GroupEstimates& g) {
-    return !sampling_warnings_of(g).empty();
-  };
-  return std::ranges::any_of(design.estimates.services, may_lack_outages) ||
-         std::ranges::any_of(design.estimates.groups, may_lack_losses);
+  return may_lack_rare_causes(design.estimates) ||
+         std::ranges::any_of(design.estimates.services, has_unseen_outages);
 }
 
-AssumptionList assumptions_of_any_design(const StudyEstimates& estimates) {
+/// Quotes the design whose downtime grows most with typical values; "" if no assumption matters.
+std::string checked_assumptions_text(const StudyEstimates& estimates) {
+  std::size_t count = 0;
+  double largest_growth = -1.0;
+  std::string example;
+  for (const EstimatedDesign& design : estimates.designs) {
+    const AssumptionEffects& effects = design.estimates.assumption_effects;
+    const std::string text = assumed_text(Localiser(Language::english), design.estimates);
+    if (text.empty() || effects.are_unchecked()) continue;
+    ++count;
+    double growth = 0.0;
+    for (const TypicalServiceFigures& s : effects.services)
+      growth = std::max(growth, s.downtime_s.typical / s.downtime_s.as_written);
+    if (growth > largest_growth) example = fmt::format("design {}: {}", design.index + 1, text);
+    largest_growth = std::max(largest_growth, growth);
+  }
+  return count > 1 ? fmt::format("in {} designs, such as {}", count, example) : example;
+}
+
+AssumptionList unchecked_in_any_design(const StudyEstimates& estimates) {
   AssumptionList all;
   std::set<std::pair<const Idealisation*, std::string>> listed;
   for (const EstimatedDesign& design : estimates.designs) {
+    if (!design.estimates.assumption_effects.are_unchecked()) continue;
     for (const Assumption* const a : notable_assumptions(design.estimates)) {
       if (listed.emplace(a->idealisation, a->subject).second) all.push_back(a);
     }
@@ -47,7 +63,7 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                      std::ranges::count(designs, false, &EstimatedDesign::is_complete), total),
          SummaryTone::warning});
   }
-  const auto lacking = std::ranges::count_if(designs, may_lack_rare_causes);
+  const auto lacking = std::ranges::count_if(designs, needs_rare_event_sampling);
   if (lacking > 0 && !samples_rare_events(loaded.study->campaign.sampling) &&
       loaded.study->event_selection.only_experiment_name.empty()) {
     lines.push_back({"Warning",
@@ -56,9 +72,20 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                                  lacking, total),
                      SummaryTone::warning});
   }
-  if (const AssumptionList assumed = assumptions_of_any_design(estimates); !assumed.empty()) {
+  if (const AssumptionList assumed = unchecked_in_any_design(estimates); !assumed.empty()) {
     lines.push_back({"Assumed", unchecked_claims_text(Localiser(Language::english), assumed),
                      SummaryTone::warning});
+  }
+  if (const std::string text = checked_assumptions_text(estimates); !text.empty())
+    lines.push_back({"Assumed", text, SummaryTone::warning});
+  const auto not_shown = std::ranges::count_if(designs, [](const EstimatedDesign& design) {
+    return find_objective_not_shown(design.estimates) != nullptr;
+  });
+  if (not_shown > 0) {
+    lines.push_back(
+        {"NOT SHOWN",
+         fmt::format("an objective rests on these assumptions in {} of {}", not_shown, total),
+         SummaryTone::bad});
   }
   return lines;
 }

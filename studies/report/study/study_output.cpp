@@ -44,15 +44,15 @@ Json variance_reduction_json(const DesignDifference& d) {
 
 /// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
 /// measures that it selects are included.
-void add_estimate_lists(Json& json, const Estimates& estimates,
+void add_estimate_lists(Json& json, const Assessment& estimates,
                         const std::vector<DesignDifference>& differences, const Study* study) {
   const auto is_reported = [&](const NamedEstimate& f) {
     return study == nullptr || reports_measure(*study, f.measure);
   };
   json["estimates"] = Json::array();
-  for (const NamedEstimate& f : flatten_estimates(estimates)) {
-    if (is_reported(f)) json["estimates"].push_back(to_row(f).to_json());
-  }
+  for (const NamedEstimate& f :
+       study != nullptr ? rows_to_export(*study, estimates) : flatten_estimates(estimates))
+    json["estimates"].push_back(to_row(f).to_json());
   json["differences"] = Json::array();
   for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
     Row row = to_row(f, "service")
@@ -87,10 +87,18 @@ std::vector<std::string> default_table_cells(const Estimates& estimates, const S
       fmt::format("{} … {}{}", format_duration(downtime.low), format_duration(downtime.high),
                   may_underestimate_downtime(s) ? kUndersamplingMark : ""),
       format_number(s.outages_per_year.value)};
-  if (columns.has_lost_writes)
-    cells.push_back(format_number(total_lost_writes(estimates).value_or(Estimate{}).value));
-  if (!columns.currency.empty())
-    cells.push_back(estimates.costs ? format_money(estimates.costs->total.value) : "");
+  const bool may_lack_losses = std::ranges::any_of(
+      estimates.groups, [](const auto& g) { return !sampling_warnings_of(g).empty(); });
+  if (columns.has_lost_writes) {
+    cells.push_back(format_number(total_lost_writes(estimates).value_or(Estimate{}).value) +
+                    (may_lack_losses ? kUndersamplingMark : ""));
+  }
+  if (columns.currency.empty()) return cells;
+  const std::optional<CostEstimates>& costs = estimates.costs;
+  cells.push_back(costs ? format_money(costs->total.value) : "");
+  if (costs && ((may_lack_losses && (costs->lost_writes.high > 0 || costs->data_losses)) ||
+                (may_underestimate_downtime(s) && costs->downtime.high > 0)))
+    cells.back() += kUndersamplingMark;
   return cells;
 }
 
@@ -158,6 +166,7 @@ std::string undersampling_footnote(const Designs& designs, const std::string& se
   const auto add = [&](const std::vector<SamplingWarning>& warnings, const char* prefix) {
     for (const SamplingWarning& warning : warnings) {
       any_narrow = true;
+      if (warning.reason == SamplingWarning::Reason::check_skipped) continue;
       const std::string name = prefix + format_outage_cause(warning.causes);
       const auto is_same_cause = [&](const std::string& listed) {
         return listed.starts_with(name + ",");
@@ -324,6 +333,8 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
                                                                                 : Json("runs");
     add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
     if (design.runs > 0) add_assumptions_json(entry, design.estimates);
+    for (const ObjectiveEstimate& o : design.estimates.objectives)
+      entry["strict_verdicts"][key_with_subject(o)] = strict_verdict_name(o);
     json["designs"].push_back(std::move(entry));
   }
   return json.dump(2) + "\n";
@@ -347,9 +358,7 @@ std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates
     };
     if (rows.empty()) add({});
     if (design.runs == 0) continue;
-    for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
-      if (reports_measure(study, f.measure)) add(f);
-    }
+    for (const NamedEstimate& f : rows_to_export(study, design.estimates)) add(f);
     for (const auto& [f, d] : differences_as_named_estimates(design.differences_from_reference,
                                                              design.estimates.rate_basis, "")) {
       if (reports_measure(study, f.measure))
@@ -619,6 +628,9 @@ std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
     for (const auto& [f, d] : differences_as_named_estimates(
              design.differences, design.estimates.rate_basis, "difference:"))
       add(design.name, f, *d);
+    for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
+      if (f.measure.starts_with(kSamplingWarningKey)) add(design.name, f, {});
+    }
   }
   return format_csv(rows);
 }

@@ -14,7 +14,8 @@
 namespace nines::report {
 
 inline constexpr const char* kUndersamplingNote =
-    "! Rare, long outages may be missing, so the confidence interval may be too narrow. Simulate "
+    "! Rare outages or losses may be missing, so the confidence interval may be too narrow. "
+    "Simulate "
     "more runs.";
 
 /// Says what the results lack: runs, rare causes, or a check of the assumptions.

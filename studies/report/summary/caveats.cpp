@@ -20,45 +20,6 @@
 namespace nines::report {
 namespace {
 
-std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) {
-  const std::string cause = format_outage_cause(warning.causes);
-  const bool is_about_losses = nines::is_data_loss_measure(warning.measure_key);
-  const std::string measure_name = is_about_losses ? i18n("data loss")
-                                   : warning.measure_key == "unavailability"
-                                       ? i18n("downtime")
-                                       : i18n("failed requests");
-  if (warning.reason == SamplingWarning::Reason::not_sampled) {
-    return i18n("too few samples of {}; the confidence interval of the {} was widened for it",
-                cause, measure_name);
-  }
-  if (warning.reason == SamplingWarning::Reason::not_checked) {
-    return i18n("the check for rare causes was too slow; {} may be missing from the {}", cause,
-                measure_name);
-  }
-  if (warning.reason == SamplingWarning::Reason::cut_short) {
-    return i18n(
-        "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "
-        "the {} allows for it",
-        measure_name);
-  }
-  if (warning.reason == SamplingWarning::Reason::disagreement) {
-    return i18n(
-        "plain Monte Carlo and rare-event sampling disagree on {}; the confidence interval of the "
-        "{} covers both",
-        cause, measure_name);
-  }
-  if (is_about_losses) {
-    return i18n(
-        "rare, large data losses of {} may be missing, so the confidence interval may be too "
-        "narrow; simulate more runs",
-        cause);
-  }
-  return i18n(
-      "rare, long outages ({}) may be missing, so the confidence interval may be too narrow; "
-      "simulate more runs",
-      cause);
-}
-
 /// True for an import whose only doubt about the sampling is a downtime that, even at its upper
 /// limit, is small beside the failed requests.
 bool has_only_minor_downtime_warnings(const SummaryContext& context, const ServiceEstimates& s) {
@@ -86,8 +47,11 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
     append(service_warnings, s->warnings);
     may_miss_outages = may_miss_outages || may_underestimate_downtime(*s);
   }
+  partition_stably(service_warnings, [](const SamplingWarning& warning) {
+    return warning.reason != SamplingWarning::Reason::check_skipped;  // it names no cause
+  });
   if (!service_warnings.empty()) {
-    parts.push_back(warning_text(i18n, service_warnings.front()));
+    parts.push_back(sampling_warning_text(i18n, service_warnings.front()));
   } else if (may_miss_outages) {
     parts.push_back(
         i18n("rare, long outages may be missing, so the confidence interval may be too narrow; "
@@ -95,7 +59,7 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
   }
   for (const GroupEstimates& group : context.report.estimates.groups) {
     if (sampling_warnings_of(group).empty()) continue;
-    parts.push_back(warning_text(i18n, sampling_warnings_of(group).front()));
+    add_unique(parts, sampling_warning_text(i18n, sampling_warnings_of(group).front()));
     break;
   }
   return join(parts, "; ");
@@ -421,6 +385,47 @@ SummaryLines input_quality_lines(const SummaryContext& context) {
                               : i18n("{}; {} without an uncertainty range, taken as exact", sources,
                                      exact_count)});
   return lines;
+}
+
+std::string sampling_warning_text(const Localiser& i18n, const SamplingWarning& warning) {
+  const std::string cause = format_outage_cause(warning.causes);
+  const bool is_about_losses = nines::is_data_loss_measure(warning.measure_key);
+  const std::string measure_name = is_about_losses ? i18n("data loss")
+                                   : warning.measure_key == "unavailability"
+                                       ? i18n("downtime")
+                                       : i18n("failed requests");
+  if (warning.reason == SamplingWarning::Reason::not_sampled) {
+    return i18n("too few samples of {}; the confidence interval of the {} was widened for it",
+                cause, measure_name);
+  }
+  if (warning.reason == SamplingWarning::Reason::check_skipped)
+    return i18n("rare causes were not checked, and may be missing; a default run samples them");
+  if (warning.reason == SamplingWarning::Reason::not_checked) {
+    return i18n("the check for rare causes was too slow; {} may be missing from the {}", cause,
+                measure_name);
+  }
+  if (warning.reason == SamplingWarning::Reason::cut_short) {
+    return i18n(
+        "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "
+        "the {} allows for it",
+        measure_name);
+  }
+  if (warning.reason == SamplingWarning::Reason::disagreement) {
+    return i18n(
+        "plain Monte Carlo and rare-event sampling disagree on {}; the confidence interval of the "
+        "{} covers both",
+        cause, measure_name);
+  }
+  if (is_about_losses) {
+    return i18n(
+        "rare, large data losses of {} may be missing, so the confidence interval may be too "
+        "narrow; simulate more runs",
+        cause);
+  }
+  return i18n(
+      "rare, long outages ({}) may be missing, so the confidence interval may be too narrow; "
+      "simulate more runs",
+      cause);
 }
 
 }  // namespace nines::report

@@ -64,4 +64,6 @@ std::string summary_lines_text(const SummaryLines& lines, const AnsiStyle& style
 /// Formats the summary for a terminal: a title, then its lines.
 std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style);
 
+std::string sampling_warning_text(const Localiser& i18n, const SamplingWarning& warning);
+
 }  // namespace nines::report

@@ -543,6 +543,7 @@ class StudyReader {
     Campaign& campaign = study.campaign;
     campaign = default_campaign(*base_topology());
     campaign.splits_frequent_and_rare_impact = loaded_study_.texts.splits_frequent_and_rare_impact;
+    campaign.has_legacy_assessment = loaded_study_.texts.has_legacy_assessment;
     campaign.stops_despite_undersampling = loaded_study_.texts.stops_despite_sampling_warnings;
     const Settings& s = settings_;
     if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&

@@ -56,11 +56,18 @@ struct PlanSettings {
   bool operator==(const PlanSettings&) const = default;
 };
 
+/// A plan for rare-event sampling that a search has made, and that the selection need not repeat.
+struct KnownBranchPlan {
+  std::shared_ptr<const BranchPlan> plan = {};  ///< null: none was made
+  double horizon_s = 0.0;
+};
+
 /// One combination of levels: a level index for each factor, or nullopt to keep the base value.
 struct StudyDesign {
   std::vector<std::optional<std::size_t>> level_index_by_factor;
   /// A design that a search made. Its levels then only describe it.
   std::shared_ptr<const LoadResult> found_topology = {};
+  KnownBranchPlan branch_plan = {};  ///< of `found_topology`
 };
 
 /// What a search for designs did. Its finalists are the designs of a study; today's is the first.
@@ -76,6 +83,8 @@ struct SearchSummary {
   std::vector<std::vector<Message>> steps_by_design = {};  ///< from today's design
   Message steps_to_best_guess = {};  ///< to show if the selection confirms no design
   std::optional<std::size_t> cheapest_without_spof = {};
+  /// Finalists that are not shown to meet the objectives, if another one is.
+  std::vector<std::size_t> designs_not_shown = {};
 };
 
 struct Study {
@@ -117,6 +126,7 @@ struct StudySourceTexts {
   /// old stores, so that their exports do not change.
   bool undersampling_widens_differences = true;
   bool splits_frequent_and_rare_impact = true;  ///< see `Campaign`; likewise false in old stores
+  bool has_legacy_assessment = false;           ///< see `Campaign`
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
 };

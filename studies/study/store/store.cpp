@@ -218,6 +218,7 @@ StudySourceTexts Store::study_source_texts() const {
   texts.rare_event_sampling_disabled = !find_setting("copies");
   texts.undersampling_widens_differences = find_setting("differences").has_value();
   texts.splits_frequent_and_rare_impact = find_setting("frequent impact").has_value();
+  texts.has_legacy_assessment = !find_setting("assessment");
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
@@ -259,6 +260,7 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     if (!texts.stops_despite_sampling_warnings) set_setting("precise", "past doubt");
     if (texts.undersampling_widens_differences) set_setting("differences", "widened by warnings");
     if (texts.splits_frequent_and_rare_impact) set_setting("frequent impact", "from plain runs");
+    if (!texts.has_legacy_assessment) set_setting("assessment", "with unseen causes");
     if (texts.plan_seed ? !texts.rare_event_sampling_disabled
                         : samples_rare_events(study.campaign.sampling)) {
       set_setting("copies", "where outages are rare");

@@ -5,7 +5,7 @@
 // Always, even after a crash:
 //  - Every write is in a transaction that leaves these rules true. Only one process writes.
 //  - Every block belongs to a design of its study or archive. A stored block never changes.
-//  - A plain block has 1 to `kRunsPerBlock` runs, and a rare-event block has 0.
+//  - A plain block has 1 to `kRunsPerBlock` runs, and any other block has 0.
 //  - A design has estimates only while it is finished.
 #pragma once
 
@@ -36,6 +36,9 @@ inline constexpr std::uint32_t kFirstRareEventBlock = 0xC0000000U;
 /// Earlier releases, with an older method of rare-event sampling, numbered its blocks from here.
 /// These blocks are used only for a design that such a release finished.
 inline constexpr std::uint32_t kFirstLegacyRareEventBlock = 0x80000000U;
+
+/// Index of the block that repeats plain block 0 with typical values. Its `runs` are 0, too.
+inline constexpr std::uint32_t kFirstTypicalBlock = 0xF0000000U;
 
 /// The result of one block of runs, serialised for a store or an MPI message.
 struct SerializedBlockResult {

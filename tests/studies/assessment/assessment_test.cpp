@@ -94,11 +94,72 @@ TEST_F(StudyCaveats, NameTheAssumptionsAndPrecisionOnceInEveryOutput) {
   EXPECT_EQ(design.at("assumptions_not_checked"), true);
 }
 
+TEST_F(StudyCaveats, GiveTheTypicalFiguresAndStrictVerdictsFromTheStore) {
+  const std::string text = run_study("precision: 30 %\n").stdout_text;
+  EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "a typical 36 s")) << text;
+  const auto design = json_of(run_nines_cli("study export " + store_)).at("designs").at(0);
+  EXPECT_FALSE(design.contains("assumptions_not_checked"));
+  EXPECT_EQ(design.at("strict_verdicts").at("availability"), "not_shown");
+  EXPECT_NEAR(design.at("with_typical_values").at("shop").at("downtime_per_year_s"), 36.0, 3.6);
+  const std::string csv = run_nines_cli("study export --csv " + store_).stdout_text;
+  EXPECT_TRUE(mentions(csv, "shown:availability,0") && mentions(csv, "assumed:instant_failover"));
+}
+
 TEST_F(StudyCaveats, WarnOfAnUnfinishedExport) {
   run_study("runs: 1000000000\n", "--time-limit 1s");
   const CommandResult exported = run_nines_cli("study export --table " + store_);
   EXPECT_EQ(exported.exit_code, 0);
   EXPECT_TRUE(mentions(exported.stderr_text, "runs are missing in 2 of 2 designs"));
+}
+
+/// Once in 300 years, 12 h of writes are lost: 7,200 a year. A lag of 1 s loses 608 more.
+std::string wiped_pair(const std::string& replication) {
+  return R"(domains:
+  account: {failures: {wipe: {mttf: 300y, mttr: 1min, destroys_data: true}}}
+components:
+  users: {kind: client}
+  web-[1..2]: {kind: node, failures: {crash: {mttf: 1y, mttr: 5min}}}
+  db-[1..2]: {kind: node, domain: account, failures: {crash: {mttf: 30d, mttr: 5min}},
+              cost: {run: 3600 USD/y, repair: 50 USD}}
+services: {shop: {from: users, through: [web, db], workload: {writes: 50/s}}}
+costs: {lost_write: 1 USD}
+groups:
+  web: {policy: active_active, members: web-*, detection: perfect}
+  db: {policy: primary_replica, members: db-*, detection: perfect, failover: 1min,
+       backup: {every: 1d, restore: 20min}, replication: )" +
+         replication + "}\n";
+}
+
+TEST(Assessment, FewFixedRunsAllowForARareDataLossAndSaySo) {
+  constexpr double kCostPerYear = 2 * 3600 + 2 * 50 * 365.0 / 30 + 7200;
+  for (const char* const replication : {"{lag: 1s}", "{mode: synchronous, degrade_after: 0s}"}) {
+    const LazilyCompiledTopology topology(
+        topology_from_yaml("nines: 1\n" + wiped_pair(replication)));
+    Campaign campaign = default_campaign(topology);
+    campaign.runs = 200;
+    for (campaign.seed = 1; campaign.seed <= 10; ++campaign.seed) {
+      const Assessment result = simulate(topology, campaign).estimates;
+      const CostEstimates& costs = result.costs.value();
+      EXPECT_GT(costs.total.high, kCostPerYear + 608) << campaign.seed;
+      EXPECT_GE(costs.total.high, costs.operating + costs.lost_writes.high) << campaign.seed;
+      EXPECT_TRUE(may_lack_rare_causes(result) || std::isinf(costs.total.high)) << campaign.seed;
+    }
+  }
+}
+
+TEST(Assessment, AReviewCountsARareDataLossInEveryVariant) {
+  const auto review = json_of(run_on_topology("review", wiped_pair("{lag: 1s}"), "--json"));
+  EXPECT_NEAR(review.at("lost_writes_per_year").at("value"), 7808, 1500);
+  ASSERT_FALSE(review.at("data_changes").empty());
+  for (const auto& change : review.at("data_changes")) {
+    EXPECT_GT(change.at("saves_writes_per_year").at("low"), 0.0);
+    EXPECT_FALSE(mentions(change.at("title"), "web")) << change;
+  }
+  const auto& changes = review.at("changes");
+  const auto web = std::find_if(changes.begin(), changes.end(),
+                                [](const auto& c) { return c.at("title") == "add web-3"; });
+  ASSERT_NE(web, changes.end());
+  EXPECT_NEAR(web->at("lost_writes_per_year").at("value"), 7808, 1500);
 }
 
 TEST(Assessment, APlanCountsTheRareFireOfADesignThatItDropsAtOnce) {
@@ -117,6 +178,32 @@ objectives: {availability: 99.99 %}
   const double today = plan.at("designs").at(0).at("unavailability").at("value");
   EXPECT_NEAR(today * kYear_s, 240 * kHour_s / 20'000, 4.0);
   EXPECT_EQ(plan.at("strict_verdict"), "met");
+}
+
+/// Returns the strict verdict of a plan on a pair that fails over in no time.
+std::string strict_verdict_of_plan(const std::string& mttf, const std::string& objective,
+                                   int seed) {
+  const TempDir folder;
+  std::ofstream(folder / "pair.yaml") << fmt::format(R"(nines: 1
+components:
+  users: {{kind: client}}
+  db-[1..2]: {{kind: node, cost: {{run: 1 USD/y}}, failures: {{host: {{mttf: {}, mttr: 4h}}}}}}
+groups: {{db: {{policy: primary_replica, members: db-*, replication: {{lag: 1s}}}}}}
+services: {{shop: {{from: users, through: db}}}}
+objectives: {{{}}}
+)",
+                                                     mttf, objective);
+  std::ofstream(folder / "plan.yaml") << "nines-study: 1\ntopology: pair.yaml\n";
+  return json_of(run_nines_cli(fmt::format("plan {} --json --seed {}", folder / "plan.yaml", seed)))
+      .at("strict_verdict");
+}
+
+TEST(Assessment, APlanJudgesTypicalValuesByItsOwnObjectivesAndAllowsForItsFewRuns) {
+  // A failover within five years has a probability of 22 %, and a plan allows 10 %.
+  EXPECT_EQ(strict_verdict_of_plan("20y", "rto: 10s", 1), "not_shown");
+  // Typical failovers take 3.6 s a year, and 3.2 s are allowed.
+  for (const int seed : {1, 5})
+    EXPECT_EQ(strict_verdict_of_plan("10y", "availability: 99.99999 %", seed), "not_shown");
 }
 
 TEST(Assessment, APlanDoesNotCallTheRpoOfASingleCopyMet) {
@@ -144,6 +231,12 @@ factors: {db: {count: "db-[1..2]", values: [1, 2]}}
   EXPECT_FALSE(mentions(report, "meets the objective for"));
   const std::string text = run_nines_cli(command).stdout_text;
   EXPECT_TRUE(mentions(text, "NOT SHOWN") && !mentions(text, "meets the objectives")) << text;
+
+  // A search is free to keep the replica.
+  const auto search = json_of(
+      run_nines_cli("plan --json " + folder / "ledger.yaml" + " -o " + folder / "chosen.yaml"));
+  EXPECT_EQ(search.at("strict_verdict"), "met");
+  EXPECT_EQ(run_nines_cli("run " + folder / "chosen.yaml" + " --check --strict").exit_code, 0);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "studies/assessment/unseen_causes.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/plan/plan.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
@@ -90,7 +91,8 @@ TEST(RareFailureCauses, TriggerAWarningIfTheirCheckIsGivenUp) {
   Estimates estimates = estimate(*system, campaign, outcome);
   const ServiceEstimates& service = estimates.services.front();
   const double plain_limit = service.unavailability.high;
-  warn_of_unchecked_causes(*system, campaign, outcome, estimates);
+  warn_of_unchecked_causes({nullptr, *system, campaign, outcome},
+                           SamplingWarning::Reason::not_checked, estimates);
   EXPECT_EQ(service.unavailability.high, plain_limit);
   ASSERT_EQ(service.warnings.size(), 1U);
   EXPECT_EQ(service.warnings.front().reason, SamplingWarning::Reason::not_checked);

@@ -66,7 +66,7 @@ class DataCheck : public ConfigCommandTest {
 
 TEST_F(DataCheck, ALostVolumeLosesEveryWrite) {
   const std::string output = check(web() + Store().yaml(), web() + Store{.claims = ""}.yaml(), 1);
-  EXPECT_TRUE(std::regex_search(output, std::regex("after .* 3\\d\\d,\\d\\d\\d,\\d\\d\\d\n")))
+  EXPECT_TRUE(std::regex_search(output, std::regex("after .* 3\\d\\d,\\d\\d\\d,\\d\\d\\d( !)?\n")))
       << output;
   EXPECT_TRUE(has_text(output, "`--accept volume:db`"));
   const Store cache{.claims = "", .annotations = "nines/store: cache"};

@@ -5,7 +5,6 @@
 #include <atomic>
 #include <cmath>
 #include <map>
-#include <random>
 #include <stdexcept>
 #include <string>
 #include <tuple>
@@ -17,7 +16,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/review/review_output.hpp"
 #include "studies/report/review/review_text.hpp"
-#include "studies/review/variant_runs.hpp"
+#include "studies/review/review.hpp"
 
 namespace nines::review_test {
 namespace {
@@ -274,22 +273,17 @@ TEST(Review, DoesNotCallAGainSmallThatTooFewRunsCannotSee) {
 }
 
 TEST(Review, IntervalsOfSavingsFromFewLongOutagesHoldTheirLevel) {
-  std::mt19937_64 random(1);
-  std::exponential_distribution<double> length(1.0);
-  const auto outage = [&](double probability, double mean) {
-    return std::bernoulli_distribution(probability)(random) ? mean * length(random) : 0.0;
+  ImportResult imported = import_of({{"web", 0.03, 200}}, {{.id = "other", .tier = "web"}});
+  imported.topology_yaml_with = [](const std::vector<std::string>& ids) {
+    return tiers_yaml({ids.empty() ? Tier{"web", 0.03, 200} : Tier{"other", 0.5, 2}});
   };
-  constexpr int kTrials = 1000;
+  constexpr std::uint64_t kTrials = 200;
   int covered = 0;
-  for (int trial = 0; trial < kTrials; ++trial) {
-    std::vector<double> before, after;
-    for (int run = 0; run < 128; ++run) {
-      before.push_back(outage(0.03, 200.0));
-      after.push_back(outage(0.5, 2.0));
-    }
-    const Estimate saved =
-        estimate_paired_saving(before, after, zero_event_upper_bound(128, 0.95) * 200.0, 0.95);
-    covered += saved.low <= 5.0 && 5.0 <= saved.high ? 1 : 0;
+  for (std::uint64_t seed = 1; seed <= kTrials; ++seed) {
+    const Review review =
+        review_configuration(imported, {.seed = seed, .threads = 1, .effort = 1e-4});
+    const Estimate saved_s = review.changes.at(0).saved_s.at(0);
+    covered += saved_s.low <= 300.0 && 300.0 <= saved_s.high ? 1 : 0;
   }
   EXPECT_GT(covered, 0.94 * kTrials);
 }

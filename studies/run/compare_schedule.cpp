@@ -1,4 +1,4 @@
-// Simulates the designs of a comparison side by side, and decides when a check has enough runs.
+// Decides how much to simulate the designs of a comparison, and judges regressions.
 #include <algorithm>
 
 #include "engine/base/check.hpp"
@@ -6,10 +6,10 @@
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/work_budgets.hpp"
-#include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/variant_runner.hpp"
 
 namespace nines {
 namespace {
@@ -20,63 +20,19 @@ constexpr double kRepeatedLookWidening = 1.3;
 // An import's failure rates are guesses, so seconds a year tell nothing about the real system.
 constexpr double kNegligibleDowntimeOfImport_s = 60.0;
 
-/// The summaries of the same block of runs in every design.
-struct BlockOfAllDesigns final : BlockSummary {
-  std::vector<std::unique_ptr<BlockSummary>> summaries;
-};
-
-class ComparisonWorker final : public BlockWorker {
+class ComparisonSchedule {
  public:
-  explicit ComparisonWorker(std::vector<std::unique_ptr<BlockWorker>> workers)
-      : workers_(std::move(workers)) {}
-
-  /// Simulates the block in all designs. A cancelled block is dropped, because it cannot be paired.
-  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
-                                const std::atomic<bool>& cancelled) override {
-    auto blocks = std::make_unique<BlockOfAllDesigns>();
-    for (const std::unique_ptr<BlockWorker>& worker : workers_) {
-      SimulatedBlock block = worker->simulate_block(first_run, count, cancelled);
-      if (block.finished_run_count < count) return {};
-      blocks->summaries.push_back(std::move(block.summary));
-    }
-    return {std::move(blocks), count};
-  }
-
- private:
-  std::vector<std::unique_ptr<BlockWorker>> workers_;
-};
-
-class ComparisonRunner {
- public:
-  ComparisonRunner(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
-                   const std::function<void(double share)>& progress,
-                   std::uint32_t runs_per_replication)
+  ComparisonSchedule(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
+                     const std::function<void(double share)>& progress,
+                     std::uint32_t runs_per_replication)
       : inputs_(designs),
-        campaign_(campaign),
-        progress_(progress),
-        runs_per_replication_(runs_per_replication),
-        designs_(designs.size()),
-        blocks_(designs.size()) {
-    campaign_.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
-    for (std::size_t i = 0; i < designs.size(); ++i) {
-      const System& system = *designs[i].system;
-      CampaignOutcome& outcome = designs_[i].outcome;
-      designs_[i].name = designs[i].name;
-      outcome.warm_up = check_campaign_and_find_warm_up(system, campaign_);
-      outcome.summary.services.resize(system.services.size());
-      outcome.summary.groups.resize(system.groups.size());
-      outcome.needs_rare_cause_check =
-          samples_rare_events(campaign.sampling) && campaign.rare_event_blocks == 0;
-      blocks_[i].prefer_rare_event_blocks();
-    }
+        runner_(campaign, {.runs_per_replication = runs_per_replication, .progress = progress}) {
+    for (const DesignToCompare& design : designs) ids_.push_back(runner_.add(design));
   }
 
-  Comparison run(std::optional<double> margin) {
-    add_plain_runs(campaign_.runs);
-    const bool is_settled = margin && are_all_differences_negligible();
-    for (std::size_t i = 0;
-         i < designs_.size() && samples_rare_events(campaign_.sampling) && !is_settled; ++i)
-      add_rare_event_blocks(i, campaign_.rare_event_blocks);
+  Comparison run(std::uint64_t runs, std::optional<double> margin) {
+    runner_.extend_plain_runs(ids_, (runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock);
+    if (!margin || !are_all_differences_negligible()) runner_.extend_rare_event_sampling(ids_);
     update_estimates();
     while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) update_estimates();
     use_same_rate_basis(designs_);
@@ -84,66 +40,12 @@ class ComparisonRunner {
   }
 
  private:
-  void add_plain_runs(std::uint64_t runs) {
-    const auto make_workers = [&] {
-      std::vector<std::unique_ptr<BlockWorker>> workers;
-      for (std::size_t i = 0; i < designs_.size(); ++i) {
-        workers.push_back(make_plain_run_worker(*inputs_[i].system, campaign_,
-                                                designs_[i].outcome.warm_up,
-                                                EqualServices::represented));
-      }
-      return std::make_unique<ComparisonWorker>(std::move(workers));
-    };
-    const RunsSummary& done = designs_.front().outcome.summary;
-    const RunBlocksOptions options{runs,
-                                   done.runs,
-                                   campaign_.threads,
-                                   campaign_.interrupted,
-                                   campaign_.time_limit_s,
-                                   runs_per_replication_};
-    const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
-      const auto& per_design = static_cast<const BlockOfAllDesigns&>(summary);
-      for (std::size_t i = 0; i < designs_.size(); ++i) {
-        const auto& block = static_cast<const RunsSummary&>(*per_design.summaries[i]);
-        merge_plain_block(designs_[i].outcome, block);
-        blocks_[i].add_plain_block(*inputs_[i].system, block);
-      }
-      if (progress_)
-        progress_(static_cast<double>(done.runs) / static_cast<double>(options.first_run + runs));
-    };
-    const RunBlocksResult result =
-        run_blocks(options, make_workers, merge, [](std::uint64_t) { return false; });
-    for (ComparedDesign& design : designs_) design.outcome.stop_reason = result.stop_reason;
-  }
-
-  /// A `block_count` of 0 leaves the number to the stopping rules.
-  void add_rare_event_blocks(std::size_t i, std::uint64_t block_count) {
-    if (designs_[i].outcome.stop_reason != StopReason::run_limit) return;
-    Campaign campaign = campaign_;
-    campaign.rare_event_blocks = block_count;
-    const System& system = *inputs_[i].system;
-    add_rare_event_sampling(system, campaign, inputs_[i].topology, designs_[i].outcome,
-                            [&](const Progress& p) {
-                              if (p.last_block_summary->runs > 0)
-                                blocks_[i].add_rare_event_block(system, *p.last_block_summary);
-                              if (progress_) progress_(1.0);
-                            });
-  }
-
   void update_estimates() {
-    for (std::size_t i = 0; i < designs_.size(); ++i) {
-      const System& system = *inputs_[i].system;
-      ComparedDesign& design = designs_[i];
-      SimulatedDesign simulated{inputs_[i].topology, system, campaign_, design.outcome};
-      if (simulated.topology != nullptr) {
-        simulated.rare_cause_check =
-            check_for_rare_causes(*simulated.topology, system, campaign_, design.outcome);
-      }
-      design.estimates = assess(simulated);
+    designs_.clear();
+    for (const VariantRunner::Id i : ids_) {
+      designs_.push_back({inputs_[i].name, runner_.outcome(i), runner_.assessment(i), {}});
       if (i == 0) continue;
-      design.differences = compute_measure_differences(
-          {*inputs_[0].system, designs_[0].estimates, blocks_[0], inputs_[0].is_imported},
-          {system, design.estimates, blocks_[i], inputs_[i].is_imported}, campaign_.confidence);
+      designs_[i].differences = runner_.differences(0, i);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }
   }
@@ -220,24 +122,23 @@ class ComparisonRunner {
     for (std::size_t i = 0; i < designs_.size(); ++i) {
       const CampaignOutcome& outcome = designs_[i].outcome;
       plain_s += estimated_cpu_s(*inputs_[i].system, outcome.summary);
-      if (outcome.rare_event_summary)
-        rare_s += 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count);
+      rare_s += rare_event_cpu_s(outcome);
     }
     const bool doubles_plain_runs = rare_s == 0 || plain_s <= rare_s;
     if (plain_s + rare_s + (doubles_plain_runs ? plain_s : rare_s) > kRegressionCheckCpuBudget_s)
       return false;
-    if (doubles_plain_runs) add_plain_runs(designs_.front().outcome.summary.runs);
-    for (std::size_t i = 0; i < designs_.size() && !doubles_plain_runs; ++i)
-      add_rare_event_blocks(i, designs_[i].outcome.rare_event_blocks);
+    if (doubles_plain_runs) {
+      runner_.extend_plain_runs(ids_, 2 * runner_.outcome(0).summary.runs);
+    } else {
+      runner_.extend_rare_event_sampling(ids_);
+    }
     return true;
   }
 
   const std::vector<DesignToCompare>& inputs_;
-  Campaign campaign_;
-  const std::function<void(double share)>& progress_;
-  std::uint32_t runs_per_replication_;
+  VariantRunner runner_;
+  std::vector<VariantRunner::Id> ids_;
   std::vector<ComparedDesign> designs_;
-  std::vector<BlockMeanSeries> blocks_;
 };
 
 }  // namespace
@@ -305,8 +206,8 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
   CHECK(!campaign.precision, "designs that are compared have equally many runs");
   CHECK(runs_per_replication == kRunsPerBlock || !samples_rare_events(campaign.sampling),
         "rare-event sampling is paired with whole blocks");
-  Comparison comparison =
-      ComparisonRunner(designs, campaign, progress, runs_per_replication).run(margin);
+  Comparison comparison = ComparisonSchedule(designs, campaign, progress, runs_per_replication)
+                              .run(campaign.runs, margin);
   for (std::size_t d = 0; campaign.checks_assumptions && d < designs.size(); ++d) {
     ComparedDesign& compared = comparison.designs[d];
     if (designs[d].topology == nullptr) continue;
