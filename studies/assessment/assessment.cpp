@@ -129,16 +129,18 @@ std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
   std::set<std::string> keys;
   for (const Assumption& a : effects.assumptions) {
     const bool is_checked = a.has_typical_values() && !effects.are_unchecked();
-    if (a.has_typical_values() || a.hides_violations)
+    if (a.has_typical_values() || a.hides_violations) {
       keys.insert(
           fmt::format("{}:{}", is_checked ? "assumed" : "not_checked", a.idealisation->name));
+    }
   }
   for (const std::string& key : keys) rows.push_back({"", key, {1.0, 1.0, 1.0}});
   for (const TypicalServiceFigures& s : effects.services) {
     rows.push_back({s.service, "typical:downtime_per_year_s", {s.downtime_s.typical, 0.0, kNever}});
-    if (s.lost_writes.typical > 0)
+    if (s.lost_writes.typical > 0) {
       rows.push_back(
           {s.service, "typical:lost_writes_per_year", {s.lost_writes.typical, 0.0, kNever}});
+    }
   }
   return rows;
 }
