@@ -177,8 +177,8 @@ class Reviewer {
     return find_rate_reversal(trials_, advice, advised.front()->result.main_entry);
   }
 
-  /// Returns the changes that lose significantly fewer writes. One that was proposed for its
-  /// downtime, but is not advised for that, must save half of them.
+  /// Returns the changes that significantly reduce lost writes. An availability change that is not
+  /// advised for its downtime is included only if it halves the lost writes.
   std::vector<ReviewedDataChange> advise_data_changes() const {
     std::vector<ReviewedDataChange> measured;
     const auto consider = [&](const CandidateChange& change, VariantPair pair, double min_share) {
