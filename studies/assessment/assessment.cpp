@@ -53,7 +53,7 @@ void check_invariants(const SimulatedDesign& design, const Assessment& assessmen
                            &CompiledService::name),
         "estimates of {} services", assessment.services.size());
   for (const ObjectiveEstimate& o : assessment.objectives) {
-    CHECK(o.has_unchecked_assumptions == assessment.assumption_effects.are_unchecked(),
+    CHECK(o.has_unchecked_assumptions || !assessment.assumption_effects.are_unchecked(),
           "the verdict on {} ignores the assumptions", key_of(o.kind));
   }
   // At a low confidence level, a skewed interval need not contain its mean.

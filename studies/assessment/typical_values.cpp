@@ -21,12 +21,25 @@ std::array<Estimate, 4> figures_of(const Estimates& all, const std::string& serv
           loss.write_loss_events_per_year.value_or(kZero)};
 }
 
+double paired_years(const PairedEstimates& pair) {
+  return pair.typical.services.front().plain_runs * pair.typical.rate_basis.run_length_years;
+}
+
+/// True if delays of `typical_s` that are too rare for the paired runs could use up what is left
+/// of the error budget. An event that n years lack may still have a rate of 3/n, at 95 %.
+bool may_unseen_delays_exceed_budget(const ObjectiveEstimate& objective, double typical_s,
+                                     const PairedEstimates& pair) {
+  const std::optional<ErrorBudget>& budget = objective.error_budget;
+  if (!budget || !budget->allowed_downtime_s || budget->share_used.value > 1.0) return false;
+  const double unseen_s = 3.0 * typical_s * budget->window_s / (paired_years(pair) * kYear_s);
+  return unseen_s > (1.0 - budget->share_used.value) * *budget->allowed_downtime_s;
+}
+
 /// Returns the factor by which the growth may be larger than the pairs show. A default run has
 /// `kDefaultPairedYears` and takes no margin; fewer runs must not show more than it does.
 double growth_margin(const PairedEstimates& pair) {
   constexpr double kDefaultPairedYears = 2'500.0;
-  const double years =
-      pair.typical.services.front().plain_runs * pair.typical.rate_basis.run_length_years;
+  const double years = paired_years(pair);
   const auto outages_in = [&](const Estimates& all) {
     double count = 0.0;
     for (const ServiceEstimates& s : all.services)
@@ -109,11 +122,16 @@ void add_typical_values(const Topology& topology, const PairedEstimates& pair, s
   AssumptionEffects& effects = assessment.assumption_effects;
   effects.runs = runs;
   effects.quoted_services = effects.services = typical_figures(topology, assessment, pair);
-  for (CheckedAssumption& a : effects.assumptions)
+  double longest_typical_s = 0.0;
+  for (CheckedAssumption& a : effects.assumptions) {
     a.is_quoted = a.hides_outages = a.hides_losses = a.has_typical_values();
+    if (a.idealisation->harm != HiddenHarm::lost_writes)
+      longest_typical_s = std::max(longest_typical_s, a.typical_s);
+  }
   for (ObjectiveEstimate& objective : assessment.objectives) {
-    objective.has_unchecked_assumptions = false;
-    objective.with_typical_values = typical_objective(objective, pair);
+    const auto typical = objective.with_typical_values = typical_objective(objective, pair);
+    objective.has_unchecked_assumptions =
+        typical && may_unseen_delays_exceed_budget(*typical, longest_typical_s, pair);
   }
 }
 

@@ -60,11 +60,10 @@ AssumptionList all_assumptions(const Assessment& estimates) {
   return all;
 }
 
-AssumptionList unchecked_assumptions(const Assessment& estimates) {
-  if (!estimates.assumption_effects.are_unchecked()) return {};
-  AssumptionList unchecked = all_assumptions(estimates);
-  std::erase_if(unchecked, [](const Assumption* a) { return !a->has_typical_values(); });
-  return unchecked;
+AssumptionList assumptions_with_typical_values(const Assessment& estimates) {
+  AssumptionList list = all_assumptions(estimates);
+  std::erase_if(list, [](const Assumption* a) { return !a->has_typical_values(); });
+  return list;
 }
 
 /// Returns the assumptions whose typical values together give a notably higher figure.
@@ -169,7 +168,7 @@ AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEs
   if (objective.has_too_few_runs || is_shown(objective, required_share)) return behind;
   const bool is_measured = is_missed_with_typical_values(objective, required_share);
   if (!is_measured && !objective.has_unsimulated_violations)
-    return unchecked_assumptions(estimates);
+    return assumptions_with_typical_values(estimates);
   for (const CheckedAssumption& a : estimates.assumption_effects.assumptions) {
     const bool hides_growth = objective.is_rpo() ? a.hides_losses : a.hides_outages;
     if (is_measured ? hides_growth : hides_violations_of(a, objective)) behind.push_back(&a);
@@ -180,7 +179,8 @@ AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEs
 std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
                              const ObjectiveEstimate& objective, double required_share) {
   if (objective.has_too_few_runs) return i18n("too few runs were simulated");
-  if (objective.has_unchecked_assumptions && !objective.has_unsimulated_violations)
+  if (objective.has_unchecked_assumptions && !objective.has_unsimulated_violations &&
+      !is_missed_with_typical_values(objective, required_share))
     return i18n("the assumptions are not checked");
   const std::string claims =
       claims_text(i18n, assumptions_behind(estimates, objective, required_share));
@@ -191,7 +191,8 @@ std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
 
 AssumptionList notable_assumptions(const Assessment& estimates, double required_share) {
   AssumptionList notable = quoted_assumptions(estimates.assumption_effects);
-  append(notable, unchecked_assumptions(estimates));
+  if (estimates.assumption_effects.are_unchecked())
+    append(notable, assumptions_with_typical_values(estimates));
   std::set<const Assumption*> listed(notable.begin(), notable.end());
   for (const ObjectiveEstimate& objective : estimates.objectives) {
     for (const Assumption* const a : assumptions_behind(estimates, objective, required_share)) {

@@ -361,8 +361,7 @@ SummaryLines input_quality_lines(const SummaryContext& context) {
   if (context.report.input_uncertainty == nullptr) {
     return {{label,
              i18n("{0}; {2} not sampled (add --input-uncertainty 60)", sources, range_count,
-                  range_count == 1 ? "1 uncertainty range was"
-                                   : fmt::format("{} uncertainty ranges were", range_count)),
+                  format_count(range_count, "range")),
              SummaryTone::warning}};
   }
   SummaryLines lines;

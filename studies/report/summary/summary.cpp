@@ -197,9 +197,10 @@ std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style) 
     SummaryLines shown = lines;
     if (!shown.empty()) shown.back().text += summary.details_hint;
     std::string text = title + "\n" + summary_lines_text(shown, style);
-    if (summary.is_of_import || std::ranges::count(text, '\n') <= kMaxSummaryRows ||
-        !shorten(lines))
-      return text;
+    if (summary.is_of_import || std::ranges::count(text, '\n') <= kMaxSummaryRows) return text;
+    if (shorten(lines)) continue;
+    const std::string without_hint = title + "\n" + summary_lines_text(lines, style);
+    return std::ranges::count(without_hint, '\n') <= kMaxSummaryRows ? without_hint : text;
   }
 }
 

@@ -62,6 +62,19 @@ TEST(Assessment, RunAndSolveGiveTheSameStrictVerdict) {
   EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "db fails over in no time")) << text;
 }
 
+// Typical values add 36 ms a year, in so few failovers that the runs may see none. 16 ms are
+// allowed.
+TEST(Assessment, DoesNotShowAnSloThatUnseenFailoversWouldMiss) {
+  for (const int seed : {1, 2, 3}) {
+    const auto result = json_of(
+        run_on_topology("run", database_pair(),
+                        fmt::format("--json --seed {} --set 'db-*.failures.host.mttf=1000y' "
+                                    "--set objectives.availability=99.99999995%",
+                                    seed)));
+    EXPECT_EQ(result.at("objectives").front().at("strict_verdict"), "not_shown") << seed;
+  }
+}
+
 class StudyCaveats : public testing::Test {
  protected:
   CommandResult run_study(const std::string& runs, const std::string& options = "") const {

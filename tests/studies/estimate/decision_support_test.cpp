@@ -256,11 +256,7 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
       std::size_t row_count = 0;
       for (std::string row; std::getline(rows, row); ++row_count)
         EXPECT_LE(report::display_width(row), 100U) << name << ": " << row;
-      // So few runs may get a warning that a default run never has.
-      const bool is_unchecked =
-          std::ranges::any_of(flatten_estimates(estimates),
-                              [](const auto& e) { return e.measure == "seldom_seen:rare causes"; });
-      EXPECT_LE(row_count, kMaxRows + (is_unchecked ? 1 : 0)) << text;
+      EXPECT_LE(row_count, kMaxRows) << text;
       for (const report::SummaryLine& line : summary.lines) {
         EXPECT_FALSE(language == report::Language::korean &&
                      std::regex_search(line.text, english_words))
