@@ -160,10 +160,12 @@ class PyTopology {
     return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.data_files));
   }
 
+  /// `Fixed` says how a given number of runs is simulated.
+  template <Sampling Fixed>
   PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
                 double confidence, unsigned threads, bool steady_state, bool outcomes) const {
     Campaign campaign = default_campaign(topology());
-    campaign.sampling = runs ? Sampling::fixed_run_count : Sampling::as_needed;
+    campaign.sampling = runs ? (outcomes ? Sampling::fixed_run_count : Fixed) : Sampling::as_needed;
     campaign.runs = runs.value_or(campaign.runs);
     campaign.horizon_s = to_seconds(horizon, "horizon");
     campaign.seed = seed;
@@ -264,6 +266,27 @@ class PyTopology {
   LoadResult loaded_;
 };
 
+py::class_<PyTopology> define_run(py::class_<PyTopology> type) {
+  return type
+      .def(
+          "run",
+          [](const PyTopology& topology, const py::object& horizon, std::uint64_t seed,
+             double confidence, unsigned threads, bool steady_state, bool outcomes) {
+            return topology.run<Sampling::with_rare_events>(
+                Campaign().runs, horizon, seed, confidence, threads, steady_state, outcomes);
+          },
+          py::kw_only(), py::arg("horizon") = "1y", py::arg("seed") = 1,
+          py::arg("confidence") = 0.95, py::arg("threads") = 0, py::arg("steady_state") = false,
+          py::arg("outcomes") = false,
+          "Simulates 10,000 runs, then samples rare events unless outcomes=True.")
+      .def("run", &PyTopology::run<Sampling::fixed_run_count>, py::arg("runs"),
+           py::arg("horizon") = "1y", py::arg("seed") = 1, py::arg("confidence") = 0.95,
+           py::arg("threads") = 0, py::arg("steady_state") = false, py::arg("outcomes") = false,
+           "Simulates the given number of Monte Carlo runs, like `nines run --runs N`. With "
+           "runs=None, chooses the number itself and uses rare-event sampling if needed, like "
+           "`nines run`.");
+}
+
 }  // namespace
 }  // namespace nines::python
 
@@ -297,7 +320,7 @@ PYBIND11_MODULE(nines, m) {
            "Returns a service's downtime, outages and failed requests in each run, as arrays. "
            "Requires run(…, outcomes=True).");
 
-  py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated.")
+  define_run(py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated."))
       .def_property_readonly("title", [](const PyTopology& t) { return t.topology().title; })
       .def_property_readonly("warnings", &PyTopology::warnings)
       .def_property_readonly("services",
@@ -309,12 +332,6 @@ PYBIND11_MODULE(nines, m) {
       .def("change", &PyTopology::with_changes, py::arg("values"),
            "Returns a copy of the topology with values overridden by path: "
            "{'groups.web.min_healthy': 3}.")
-      .def("run", &PyTopology::run, py::arg("runs") = 10'000, py::arg("horizon") = "1y",
-           py::arg("seed") = 1, py::arg("confidence") = 0.95, py::arg("threads") = 0,
-           py::arg("steady_state") = false, py::arg("outcomes") = false,
-           "Simulates the given number of Monte Carlo runs, like `nines run --runs N`. With "
-           "runs=None, chooses the number itself and uses rare-event sampling if needed, like "
-           "`nines run`.")
       .def("solve", &PyTopology::solve, py::arg("memoryless") = false,
            "Returns the exact steady-state results of the Markov chain, like `nines solve`.")
       .def("cuts", &PyTopology::cut_sets, py::arg("service") = "", py::arg("order") = 3,

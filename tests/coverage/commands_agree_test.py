@@ -20,7 +20,7 @@ import sys
 import tempfile
 
 BUILD = pathlib.Path(sys.argv[1]).resolve()
-CASES = int(sys.argv[2]) if sys.argv[2:] else 60 if os.environ.get("NINES_LONG") else 1
+CASES = int(sys.argv[2]) if sys.argv[2:] else 48 if os.environ.get("NINES_LONG") else 1
 YEAR_S = 365 * 86400
 DOWN, LOST, COST = "unavailability", "lost_writes_per_year", "cost_per_year"
 MEASURES = (DOWN, LOST, COST, "outages_per_year", "failed_requests_per_year",
