@@ -111,9 +111,11 @@ foreach(grammar ${grammars})
     PROCESSORS 2)
 endforeach()
 script_test(coverage.regression_check coverage/regression_check_test.py $<TARGET_FILE:nines>)
+script_test(coverage.large_models coverage/large_models_test.py $<TARGET_FILE:nines>)
+script_test(coverage.coupled_models coverage/coupled_models_test.py $<TARGET_FILE:nines>)
 script_test(coverage.library_precision coverage/library_precision_test.py $<TARGET_FILE:nines>)
-set_tests_properties(coverage.regression_check coverage.library_precision
-  PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
+set_tests_properties(coverage.regression_check coverage.library_precision coverage.large_models
+  coverage.coupled_models PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
 # Chooses the recorded topologies.
 add_executable(nines_choose snapshots/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_cold)

@@ -13,7 +13,7 @@ namespace {
 
 /// Solves for one fluid. `rhs` holds the inflow from other fluids in each state.
 Vector solve_mean_level(const MarkovChain& chain, const Vector& probability,
-                        const StateSpace::FluidDynamics& fluid, Vector rhs,
+                        const StateSpace::FluidDynamics& fluid, Vector rhs, const Vector& guess,
                         std::size_t max_direct_states) {
   const std::size_t n = chain.size();
   // Each transition's rate times the fraction of the level that it keeps (1 unless it is a jump).
@@ -59,7 +59,7 @@ Vector solve_mean_level(const MarkovChain& chain, const Vector& probability,
     return {m.begin(), m.end()};
   }
   const RateMatrix incoming = retained.transposed();
-  Vector m(n, 0.0);
+  Vector m = guess;
   for (int sweep = 0; sweep < 100'000; ++sweep) {
     double change = 0.0;
     double sum = 0.0;
@@ -103,8 +103,8 @@ std::vector<Vector> solve_mean_levels(const MarkovChain& chain, const Vector& pr
             levels[index_of_fluid(transfer.source)][transfer.from] * transfer.fraction_per_s;
       }
       const Vector previous = std::move(levels[f]);
-      levels[f] =
-          solve_mean_level(chain, probability, fluids[f], std::move(rhs), max_direct_states);
+      levels[f] = solve_mean_level(chain, probability, fluids[f], std::move(rhs), previous,
+                                   max_direct_states);
       for (std::size_t s = 0; s < chain.size(); ++s) {
         change += std::abs(levels[f][s] - previous[s]);
         sum += std::abs(levels[f][s]);

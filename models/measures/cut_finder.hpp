@@ -106,6 +106,7 @@ class CutFinder {
                        std::vector<std::uint32_t>& key);
   /// Returns how many cut sets were minimised so far, as a measure of work.
   std::uint64_t minimisation_count() const { return minimisation_count_; }
+  std::uint64_t step_count() const { return what_if_.step_count(); }
 
  private:
   using ComponentBitset = boost::dynamic_bitset<>;  ///< by position in `relevant_components`

@@ -12,15 +12,14 @@ namespace {
 const std::string kDowntimeByCategoryKey = kDowntimeByCategory;
 const std::string kDowntimeByCrewPhaseKey = kDowntimeByCrewPhase;
 
-/// Returns the first service that has the same results as service `i` in every run.
+}  // namespace
+
 std::uint32_t representative_of(std::size_t i, const std::vector<CompiledService>& services) {
   const std::size_t equal = services[i].equal_service_index.value_or(i);
   const bool is_equal =
       services[i].in_flight_failures.empty() && services[i].crew_jobs == services[equal].crew_jobs;
   return static_cast<std::uint32_t>(is_equal ? equal : i);
 }
-
-}  // namespace
 
 OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledService>& services,
                                MeasureOptions options)

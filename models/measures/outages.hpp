@@ -164,6 +164,9 @@ struct GroupSummary {
   }
 };
 
+/// Returns the first service that has the same results as service `i` in every run.
+std::uint32_t representative_of(std::size_t i, const std::vector<CompiledService>& services);
+
 /// The totals of one or more blocks of runs.
 struct RunsSummary final : BlockSummary {
   std::uint64_t runs = 0;

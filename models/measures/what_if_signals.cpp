@@ -152,6 +152,7 @@ void WhatIfSignals::flip(SignalId id) {
   const bool is_guard = (flags_[index(id)] & kIsGuard) != 0;
   std::span<const Signal::GateLink> readers = model_.reader_gates_by_signal[index(id)];
   if ((flags_[index(id)] & kIsWide) != 0) readers = live_readers_[id];
+  step_count_ += 1 + readers.size();
   for (const Signal::GateLink reader : readers) {
     const Gate& gate = model_.gates[reader.gate];
     if (is_guard && (flags_[index(gate.output_signal)] & kIsComputed) != 0 &&
@@ -172,6 +173,7 @@ void WhatIfSignals::propagate_outputs(std::size_t function) {
   const std::uint64_t* const output_bits = functions_[function]->cache.look_up().output_bits;
   const std::vector<SignalId>& outputs = model_.signal_functions[function].outputs;
   std::vector<std::uint64_t>& propagated = functions_[function]->propagated_bits;
+  step_count_ += outputs.size();
   const bool propagate_all = propagated.empty();
   propagated.resize((outputs.size() + 63) / 64);
   for (std::size_t w = 0; w < propagated.size(); ++w) {  // in a large network few outputs change

@@ -48,6 +48,8 @@ class WhatIfSignals {
   /// Returns a numeric output as of the last `evaluate`; 0 if no target depends on the function.
   double numeric_output(SignalFunctionId function, std::size_t i);
 
+  std::uint64_t step_count() const { return step_count_; }  ///< a measure of work
+
  private:
   static constexpr std::uint8_t kIsTrue = 1;
   static constexpr std::uint8_t kIsComputed = 2;  ///< without it, `kIsTrue` has no meaning
@@ -85,6 +87,7 @@ class WhatIfSignals {
   std::vector<std::uint64_t> stale_functions_;        ///< one bit each: an input has changed
   /// For a signal that many guarded gates read: its readers, without those whose guard is false.
   std::unordered_map<SignalId, std::vector<Signal::GateLink>> live_readers_;
+  std::uint64_t step_count_ = 0;
 };
 
 }  // namespace nines

@@ -8,13 +8,26 @@
 #include "studies/assessment/unseen_causes.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/estimate/undersampled.hpp"
+#include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 
 namespace nines {
 namespace {
 
-void add_unchecked_assumptions(const Topology& topology, Assessment& assessment) {
+// Whether plain runs contain a violation that is more frequent than this is a matter of their seed.
+constexpr double kVisibleViolationShare = 1e-6;
+
+bool is_violated_in_branches(const CampaignOutcome& outcome, const Objective& objective) {
+  return outcome.rare_event_summary && objective.subject.empty() &&
+         sums_for_key(outcome.rare_event_summary->services.front().extra_measure_sums,
+                      kFirstViolationsKey, static_cast<std::uint32_t>(objective.kind))
+                 .x >
+             kVisibleViolationShare * static_cast<double>(outcome.rare_event_summary->runs);
+}
+
+void add_unchecked_assumptions(const Topology& topology, const CampaignOutcome& outcome,
+                               Assessment& assessment) {
   AssumptionEffects& effects = assessment.assumption_effects;
   for (Assumption& assumption : find_assumptions(topology))
     effects.assumptions.push_back({std::move(assumption)});
@@ -22,6 +35,7 @@ void add_unchecked_assumptions(const Topology& topology, Assessment& assessment)
     objective.has_unchecked_assumptions = effects.are_unchecked();
     objective.has_unsimulated_violations =
         objective.effective_met_probability().value >= 1.0 &&
+        !is_violated_in_branches(outcome, objective) &&
         std::ranges::any_of(effects.assumptions,
                             [&](const Assumption& a) { return hides_violations_of(a, objective); });
   }
@@ -31,6 +45,7 @@ void add_rare_cause_warnings(const SimulatedDesign& design, Assessment& assessme
   const auto& [topology, system, campaign, outcome, check, typical] = design;
   if (check && check->rare_event_summary)
     return warn_of_undersampled_causes(system, campaign, *check, assessment);
+  if (outcome.are_rare_causes_too_costly) return mark_rare_causes_as_not_estimated(assessment);
   const bool was_tried = check && check->stop_reason != StopReason::interrupt;
   if (was_tried && !check->branch_plan)
     return warn_of_unchecked_causes(design, SamplingWarning::Reason::not_checked, assessment);
@@ -70,7 +85,7 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
   CHECK(!check || check->summary.runs == outcome.summary.runs, "the check is of other runs");
   Assessment assessment{estimate(system, campaign, outcome, detail)};
   if (topology != nullptr) {
-    add_unchecked_assumptions(*topology, assessment);
+    add_unchecked_assumptions(*topology, outcome, assessment);
     warn_of_undersampled_cut_sets(*topology, system, campaign, outcome.summary, assessment);
   }
   if (outcome.summary.runs == 0) return assessment;

@@ -50,6 +50,22 @@ void warn_of_unchecked_causes(const SimulatedDesign& design, SamplingWarning::Re
   }
 }
 
+void mark_rare_causes_as_not_estimated(Estimates& estimates) {
+  for (ServiceEstimates& service : estimates.services) {
+    if (service.parent_service_index) continue;
+    service.warnings.insert(
+        service.warnings.begin(),
+        {.causes = {Cause{.detail = "rare causes"}},
+         .mean_time_between_occurrences_s =
+             service.plain_runs * estimates.rate_basis.run_length_years * kYear_s,
+         .reason = SamplingWarning::Reason::not_estimated});
+  }
+  for (ObjectiveEstimate& objective : estimates.objectives) {
+    objective.has_too_few_runs |=
+        objective.error_budget && objective.error_budget->share_used.high > 1.0;
+  }
+}
+
 void allow_for_unseen_data_losses(const SimulatedDesign& design, Estimates& estimates) {
   const System& system = design.system;
   const RunsSummary& summary = design.outcome.summary;

@@ -16,4 +16,7 @@ void allow_for_unseen_data_losses(const SimulatedDesign& design, Estimates& esti
 /// Makes the upper limit of the total allow for the unseen events of each of its parts.
 void widen_total_for_its_parts(CostEstimates& costs);
 
+/// Warns of every service, and withholds the verdicts that the upper confidence limits leave open.
+void mark_rare_causes_as_not_estimated(Estimates& estimates);
+
 }  // namespace nines

@@ -25,7 +25,7 @@ struct SolveOptions {
   int phase_type_max_phases = 0;
   std::string horizon;
   std::vector<std::string> point_availability_times;
-  std::size_t max_states = 5'000'000;
+  std::size_t max_states = 0;  ///< 0: as many as take about two minutes
   std::string state_lumping_mode = "auto";
   bool fail_on_missed_objective = false;
   report::OutputOptions output;
@@ -33,7 +33,6 @@ struct SolveOptions {
 
 ExactSolverOptions make_request(const SolveOptions& options, const Topology& topology) {
   ExactSolverOptions request;
-  request.max_states = options.max_states;
   request.max_fitted_phases = options.phase_type_max_phases;
   request.interrupted = &interrupt_flag();
   request.on_steady_state = disable_forced_exit;
@@ -85,6 +84,14 @@ int execute_solve(const SolveOptions& options) {
   const System& system = topology.system(distribution_form_for(options.force_exponential));
   check_time_homogeneous(topology, system);
   ExactSolverOptions request = make_request(options, topology);
+  if (options.max_states > 0) {
+    request.max_states = options.max_states;
+  } else {
+    // The mean of each continuous quantity, such as a lag, costs a quarter as much as the rest.
+    constexpr std::size_t kMaxFluidsOfModule = 12;
+    request.max_expected_states =
+        4 * request.max_states / (4 + std::min(kMaxFluidsOfModule, system.model->fluids.size()));
+  }
   try {
     StatusLine status(options.output);
     request.on_progress = status.progress_callback();
@@ -156,7 +163,8 @@ void add_solve_command(Command& program) {
       "Also print the probability of being up at this time, such as 10h. Repeatable");
   command
       .add_option("--max-states", options->max_states,
-                  "Maximum number of states in the Markov chain. Default: 5000000")
+                  "Maximum number of states in the Markov chain. Default: what takes about two "
+                  "minutes, at most 5000000")
       .in_range(std::size_t{1}, std::size_t{100'000'000});
   command
       .add_option(

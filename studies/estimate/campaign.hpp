@@ -103,6 +103,7 @@ struct CampaignOutcome {
   /// If set, `estimate` raises the upper confidence limits by the worst-case downtime or loss of
   /// each rare cause that rare-event sampling has not covered.
   bool needs_rare_cause_check = false;
+  bool are_rare_causes_too_costly = false;  ///< a default run left out their sampling
   StopReason stop_reason = StopReason::run_limit;
   WarmUp warm_up;
 };

@@ -19,8 +19,8 @@ constexpr double kWarningSafetyFactor = 3.0;
 }  // namespace
 
 const char* name_of(SamplingWarning::Reason reason) {
-  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement",
-                              "cut_short",    "not_checked", "check_skipped"};
+  constexpr std::array kNames{"undersampled", "not_sampled",   "disagreement", "cut_short",
+                              "not_checked",  "check_skipped", "not_estimated"};
   return kNames.at(static_cast<std::size_t>(reason));
 }
 

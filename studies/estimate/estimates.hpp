@@ -52,6 +52,7 @@ struct SamplingWarning {
     /// No check was made, and some worst case exceeds the upper limit. It names no cause, and gives
     /// no margin: most such worst cases never happen.
     check_skipped,
+    not_estimated,  ///< rare-event sampling would have taken too long for a default run
   };
   std::vector<Cause> causes;  ///< one cause, or overlapping failures
   double mean_time_between_occurrences_s = 0.0;

@@ -262,8 +262,17 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
   const auto declared = static_cast<std::size_t>(
       std::ranges::find(topology.services, system.services[service].name, &TopologyService::name) -
       topology.services.begin());
-  while (structure->cut_sets.sets.empty() && fallible_count <= kMaxComponentsForTriples &&
-         !structure->was_interrupted && !structure->cut_sets.is_complete &&
+  // Rare-event sampling finds the thresholds of larger pools without listing their cut sets.
+  const auto has_few_combinations = [&](std::size_t order) {
+    double count = 1.0;
+    for (std::size_t i = 0; i < order; ++i)
+      count *= static_cast<double>(fallible_count - i) / static_cast<double>(i + 1);
+    return count < 2e5;
+  };
+  while (structure->cut_sets.sets.empty() &&
+         has_few_combinations(structure->cut_sets.max_size_fully_searched + 1) &&
+         fallible_count <= kMaxComponentsForTriples && !structure->was_interrupted &&
+         !structure->cut_sets.is_complete &&
          structure->cut_sets.max_size_fully_searched < std::min(fallible_count, max_lowest_order)) {
     structure = analyse_structure(topology, declared,
                                   {.max_cut_order = structure->cut_sets.max_size_fully_searched + 1,

@@ -6,9 +6,9 @@ namespace nines {
 
 // One design.
 inline constexpr double kInitialPlainCpuBudget_s = 1.2;  ///< plain runs before rare-event sampling
-inline constexpr double kMaxPlainCpu_s = 5.0;           ///< more plain runs than the default number
-inline constexpr double kMaxDefaultPlainCpu_s = 20.0;   ///< if rare-event sampling does not apply
-inline constexpr double kFlappingCpuBudget_s = 0.8;     ///< the few runs of a model that flaps
+inline constexpr double kMaxPlainCpu_s = 5.0;          ///< more plain runs than the default number
+inline constexpr double kMaxDefaultPlainCpu_s = 20.0;  ///< if rare-event sampling does not apply
+inline constexpr double kFirstRunsCpuBudget_s = 2.0;  ///< fewer runs than a block, if they are slow
 inline constexpr double kTypicalRunsCpuBudget_s = 0.3;  ///< with typical values, in a study
 
 // Its rare-event sampling.
@@ -18,6 +18,7 @@ inline constexpr double kFinePrecisionCpuBudget_s = 0.6;       ///< to bring the
 inline constexpr double kLossPrecisionCpuBudget_s = 1.2;  ///< losses and failed requests to 10 %
 inline constexpr double kRareEventCpuBudget_s = 3.0;      ///< the downtime to 10 %
 inline constexpr double kExtendedRareEventCpuBudget_s = 12.0;  ///< if that is likely enough
+inline constexpr double kMaxCpuPerSampledRun_s = 0.2;  ///< a default run does not try slower ones
 inline constexpr double kMaxDefaultPilotCpu_s = 5.0;   ///< a default run gives up a slower pilot
 inline constexpr double kMaxDefaultBlockCpu_s = 10.0;  ///< and a slower block
 

@@ -21,6 +21,11 @@ ExploreOptions make_explore_options(const ExactSolverOptions& request,
   options.interchangeable_sets = request.interchangeable_sets;
   options.interrupted = request.interrupted;
   options.on_progress = [&request, progress_suffix](std::size_t found, std::size_t explored) {
+    // The search is breadth-first, so the states found lead to about as many each as those
+    // explored.
+    if (request.max_expected_states && explored > 0 &&
+        found * found / explored > *request.max_expected_states)
+      throw TooManyStates(*request.max_expected_states);
     if (!request.on_progress) return;
     request.on_progress(
         fmt::format("{} states explored, {} more found{}", explored, found - explored,

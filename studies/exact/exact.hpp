@@ -16,6 +16,8 @@ namespace nines {
 
 struct ExactSolverOptions {
   std::size_t max_states = 5'000'000;  ///< limit for each Markov chain
+  /// If set, a chain is refused as soon as its growth shows that it will have more states.
+  std::optional<std::size_t> max_expected_states;
   /// Independent modules are solved as one chain, which gives more metrics, up to this many states.
   std::size_t max_single_chain_states = 200'000;
   int max_fitted_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting

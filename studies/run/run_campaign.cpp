@@ -45,21 +45,19 @@ std::uint32_t plain_runs_per_task(const System& system, const Campaign& campaign
   return runs;
 }
 
-/// True if a run has a great many events that its failures do not explain, as when a full queue
-/// accepts and rejects writes in turn. One block of such runs would take many minutes.
-bool has_flapping_runs(const System& system, const Campaign& campaign) {
-  constexpr std::uint64_t kProbeEvents = 500'000;
-  constexpr double kMaxEventsPerFailure = 100.0;
-  const double failures = system.model->expected_events_per_s() * campaign.horizon_s;
-  if (campaign.measure_options.until_first_outage || kMaxEventsPerFailure * failures > kProbeEvents)
-    return false;
+/// Returns the CPU time of a plain run, extrapolated from its first events.
+double probe_cpu_per_run_s(const System& system, const Campaign& campaign) {
+  constexpr std::uint64_t kProbeEvents = 200'000;
+  if (campaign.measure_options.until_first_outage) return 0.0;
   Simulator simulator(*system.model,
                       {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
   simulator.begin_run(0);
-  while (simulator.process_next_instant(campaign.horizon_s)) {
-    if (simulator.event_count() > kProbeEvents) return true;
+  double share = 1.0;
+  while (share == 1.0 && simulator.process_next_instant(campaign.horizon_s)) {
+    if (simulator.event_count() > kProbeEvents)
+      share = simulator.current_state().now_s / campaign.horizon_s;
   }
-  return false;
+  return 1e-6 * cpu_per_event_us(system) * static_cast<double>(simulator.event_count()) / share;
 }
 
 class CampaignRunner {
@@ -79,10 +77,12 @@ class CampaignRunner {
     outcome_.summary.groups.resize(system_.groups.size());
     outcome_.needs_rare_cause_check =
         samples_rare_events(campaign_.sampling) && campaign_.rare_event_blocks == 0;
-    if (campaign_.sampling == Sampling::as_needed && campaign_.runs >= kRunsPerBlock &&
-        has_flapping_runs(system_, campaign_))
-      return run_few_plain_runs();
-    if (campaign_.sampling == Sampling::as_needed) max_pilot_cpu_s_ = kMaxDefaultPilotCpu_s;
+    if (campaign_.sampling == Sampling::as_needed) {
+      max_pilot_cpu_s_ = kMaxDefaultPilotCpu_s;
+      const double run_s =
+          campaign_.runs < kRunsPerBlock ? 0.0 : probe_cpu_per_run_s(system_, campaign_);
+      if (affordable_first_runs(campaign_, run_s) < kRunsPerBlock) return run_slow_model(run_s);
+    }
     const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
                                campaign_.runs >= kMinRunsForRareCauseCheck;
     if (samples_rare_events(campaign_.sampling) || expects_check) start_planning();
@@ -109,6 +109,8 @@ class CampaignRunner {
     }
     branch_plan_ = outcome_.branch_plan.value_or(nullptr);
     if (!branch_plan_) {
+      outcome_.are_rare_causes_too_costly =
+          !outcome_.branch_plan && samples_rare_events(campaign_.sampling);
       if (outcome_.branch_plan && can_sample_rare_events(system_, campaign_))
         outcome_.needs_rare_cause_check = false;  // there is nothing to force
       report_rare_event_progress({});
@@ -129,6 +131,7 @@ class CampaignRunner {
     outcome_.rare_event_summary.reset();
     outcome_.rare_event_blocks = 0;
     outcome_.branch_plan.reset();
+    outcome_.are_rare_causes_too_costly = samples_rare_events(campaign_.sampling);
     return false;
   }
 
@@ -153,12 +156,12 @@ class CampaignRunner {
     return !is_cancelled;
   }
 
-  void run_few_plain_runs() {
-    run_plain_blocks(kMinFlappingRuns, [] { return false; });
-    if (is_interrupted_or_timed_out()) return;
-    const std::uint64_t runs = affordable_flapping_runs(system_, outcome_.summary);
-    if (runs > outcome_.summary.runs)
-      run_plain_blocks(runs - outcome_.summary.runs, [] { return false; });
+  void run_slow_model(double run_s) {
+    const bool is_sampling_affordable = run_s < kMaxCpuPerSampledRun_s;
+    if (is_sampling_affordable) start_planning();
+    run_plain_blocks(affordable_first_runs(campaign_, run_s), [] { return false; });
+    outcome_.are_rare_causes_too_costly = !is_sampling_affordable;
+    if (is_sampling_affordable && !is_interrupted_or_timed_out()) add_rare_event_sampling();
   }
 
   void sample_until_stopping_rule_met() {
@@ -233,17 +236,6 @@ class CampaignRunner {
         break;
       }
     }
-    if (campaign_.sampling == Sampling::as_needed &&
-        system_.components.size() * system_.services.size() > kMaxComponentsTimesServices)
-      refine_with_plain_runs();
-  }
-
-  /// Spends the budget of rare-event sampling on plain runs, if that makes the summary precise.
-  void refine_with_plain_runs() {
-    if (is_interrupted_or_timed_out() || outcome_.summary.runs < campaign_.runs) return;
-    const std::uint64_t runs =
-        affordable_runs_for_fine_precision(system_, campaign_, outcome_.summary);
-    if (runs > 0) run_plain_blocks(runs, [] { return false; });
   }
 
   void run_plain_blocks(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {

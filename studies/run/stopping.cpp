@@ -212,23 +212,6 @@ double runs_for_default_precision(const System& system, const Campaign& campaign
   return runs;
 }
 
-std::uint64_t affordable_runs_for_fine_precision(const System& system, const Campaign& campaign,
-                                                 const RunsSummary& summary) {
-  const auto runs = static_cast<double>(summary.runs);
-  double width = 0.0;
-  for (std::size_t s = 0; s < system.services.size(); ++s) {
-    if (system.services[s].parent_service_index) continue;
-    width = std::max(width, relative_half_width(estimate_precision_measure(
-                                system, campaign, summary, summary.service(s))));
-  }
-  const double more = runs * std::pow(width / kFinePrecision, 2) - runs;
-  const double run_s =
-      1e-6 * cpu_per_event_us(system) * static_cast<double>(summary.event_count) / runs;
-  const bool is_affordable =
-      more > 0 && more <= 4.0 * runs && more * run_s <= kExtendedRareEventCpuBudget_s;
-  return is_affordable ? static_cast<std::uint64_t>(more) : 0;
-}
-
 bool is_data_loss_measure(const std::string& measure) {
   return measure == "lost_writes_per_year" || measure == "losses_per_year" ||
          measure == "data_losses_per_year";
@@ -257,12 +240,13 @@ bool are_initial_plain_runs_done(const System& system, const RunsSummary& summar
          estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
 }
 
-std::uint64_t affordable_flapping_runs(const System& system, const RunsSummary& first_runs) {
-  const double run_s = estimated_cpu_s(system, first_runs) / static_cast<double>(first_runs.runs);
-  std::uint64_t runs = kRunsPerBlock;
-  while (runs > kMinFlappingRuns && static_cast<double>(runs) * run_s > kFlappingCpuBudget_s)
-    runs /= 2;
-  return runs;
+std::uint64_t affordable_first_runs(const Campaign& campaign, double cpu_per_run_s) {
+  // A verdict needs a whole block, so it is worth a longer wait.
+  if (campaign.measure_options.objectives.any_set() &&
+      kRunsPerBlock * cpu_per_run_s < kMaxDefaultPlainCpu_s)
+    return kRunsPerBlock;
+  return static_cast<std::uint64_t>(
+      std::clamp<double>(kFirstRunsCpuBudget_s / cpu_per_run_s, kMinDefaultRuns, kRunsPerBlock));
 }
 
 bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,

@@ -19,10 +19,6 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
 /// Returns roughly how many plain runs bring the downtime of all services to `kDefaultPrecision`.
 double runs_for_default_precision(const System& system, const Campaign& campaign,
                                   const RunsSummary& summary, const Topology* topology);
-/// Returns how many more plain runs bring the summary's downtime to 5 %; 0 if too many.
-/// This lets the runs of a model that is too large for forcing grow up to fivefold.
-std::uint64_t affordable_runs_for_fine_precision(const System& system, const Campaign& campaign,
-                                                 const RunsSummary& summary);
 /// True if the measure with this key counts lost writes or loss events.
 bool is_data_loss_measure(const std::string& measure);
 /// True if some group can lose writes or all data, and the runs have seen too few such losses.
@@ -31,11 +27,10 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
 /// True once the plain runs have reached `kMaxInitialPlainRuns` or used up their CPU budget.
 bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary);
 
-/// A model that flaps has such slow runs that it may stop within its first block.
-inline constexpr std::uint64_t kMinFlappingRuns = 4;
-/// Returns a power of two up to `kRunsPerBlock`. It depends on the cost of `first_runs` and not on
-/// their variance, because stopping at a variance that is low by chance would narrow the interval.
-std::uint64_t affordable_flapping_runs(const System& system, const RunsSummary& first_runs);
+inline constexpr std::uint64_t kMinDefaultRuns = 4;
+/// Returns at most `kRunsPerBlock`. It depends on the cost of a run and not on the variance,
+/// because stopping at a variance that is low by chance would narrow the interval.
+std::uint64_t affordable_first_runs(const Campaign& campaign, double cpu_per_run_s);
 
 /// True if the plain runs have used up their CPU budget, and the figure that leads each service's
 /// summary is known to 5 %. Where that is the failed requests, the downtime must reach

@@ -21,6 +21,7 @@
 #include "topologies/compiling/member_classes.hpp"
 #include "topologies/compiling/memoryless.hpp"
 #include "topologies/compiling/network_graph.hpp"
+#include "topologies/compiling/parts.hpp"
 #include "topologies/compiling/service_groups.hpp"
 #include "topologies/compiling/write_sources.hpp"
 #include "topologies/features/costs.hpp"
@@ -600,6 +601,7 @@ std::unique_ptr<System> compile(const Topology& topology, DistributionForm distr
   if (distribution_form == DistributionForm::memoryless) make_memoryless(model);
   TopologyCompiler(topology, manual_faults, overload, *system, model).compile(network_thresholds);
   system->member_classes = classify_members(topology);
+  system->restart_of_dependants_s = restart_times_of_dependants_s(topology);
   system->costs = compile_costs(topology, *system);
   if (distribution_form != DistributionForm::memoryless)
     compile_end_of_life_renewals(topology, *system, model);

@@ -11,56 +11,12 @@
 
 #include "models/declarations/calls.hpp"
 #include "models/declarations/title.hpp"
+#include "topologies/document/relations.hpp"
 #include "topologies/features/host_clusters.hpp"
 #include "topologies/structure/wiring.hpp"
 
 namespace nines {
 namespace {
-
-/// Serialises `settings`, so that equal text implies equal behaviour.
-std::string canonical_text(const Settings& settings);
-
-struct CanonicalTextVisitor {
-  std::string operator()(double x) const { return fmt::format("{}", x); }
-  std::string operator()(bool x) const { return x ? "true" : "false"; }
-  std::string operator()(const std::vector<double>& list) const {
-    std::string text;
-    for (const double x : list) text += fmt::format("{},", x);
-    return text;
-  }
-  std::string operator()(const DistributionPtr& distribution) const {
-    return distribution ? distribution->to_string() : "";
-  }
-  std::string operator()(const std::string& text) const { return text; }
-  std::string operator()(const std::vector<LocatedName>& names) const {
-    std::string text;
-    for (const LocatedName& name : names) text += name.name + ",";
-    return text;
-  }
-  std::string operator()(const std::vector<TaggedNames>&) const {
-    return "";  // lists of domains, members and dependencies are compared by index instead
-  }
-  std::string operator()(const Settings& settings) const { return canonical_text(settings); }
-  std::string operator()(const std::vector<TableEntry>& entries) const {
-    std::string text;
-    for (const TableEntry& entry : entries)
-      text += entry.name.name + canonical_text(entry.settings) + ";";
-    return text;
-  }
-};
-
-std::string canonical_text(const Settings& settings) {
-  std::string text = "{";
-  for (const auto& [key, setting] : settings.values) {
-    if (key == "depends_on" || key == "depends_on_any" || key == "domain" || key == "between")
-      continue;
-    if (key == "first_host") continue;  // affects only the initial state
-    if (key == kTitleKey || key == kCallsKey) continue;
-    text += key + "=" + setting.crew.name + " " +
-            std::visit(CanonicalTextVisitor{}, setting.value) + ";";
-  }
-  return text + "}";
-}
 
 /// A component together with the links that end at it.
 struct ComponentWithLinks {
@@ -108,44 +64,30 @@ class InterchangeableComponentFinder {
  private:
   /// Fills the per-component tables in one pass over the topology.
   void index_relations_by_component() {
-    const auto mark_dependencies = [&](const std::vector<AnyOfDependency>& clauses) {
-      for (const AnyOfDependency& clause : clauses) {
-        for (const ComponentOrGroupRef ref : clause) {
-          if (!ref.is_group) is_referenced_individually_[ref.index] = true;
-        }
-      }
-    };
-    for (std::size_t c = 0; c < topology_.components.size(); ++c) {
-      const TopologyComponent& component = topology_.components[c];
-      mark_dependencies(component.dependencies);
-      const std::set<std::size_t> ends(component.link_end_components.begin(),
-                                       component.link_end_components.end());
-      for (const std::size_t end : ends) links_by_component_[end].push_back(c);
-      const std::set<std::size_t> hosts(component.candidate_hosts.begin(),
-                                        component.candidate_hosts.end());
-      for (const std::size_t host : hosts) guests_by_host_[host].push_back(c);
-    }
-    for (const TopologyScriptedFault& fault : topology_.scripted_faults)
-      is_referenced_individually_[fault.component] = true;
+    using enum Relation::Kind;
+    // An experiment on a group picks among equal members.
+    std::set<const Settings*> even_handed;
     for (const TopologyExperiment& experiment : topology_.chaos_experiments) {
-      for (const auto& member : experiment.components_by_target) {
-        is_referenced_individually_[member[0]] =
-            is_referenced_individually_[member[0]] || !experiment.target_group;
+      if (experiment.target_group) even_handed.insert(experiment.source.get());
+    }
+    for_each_relation(topology_, [&](const Relation& r) {
+      if (r.to >= topology_.components.size()) return;
+      if (r.kind == link_end) {
+        links_by_component_[r.to].push_back(r.from);
+      } else if (r.kind == host) {
+        guests_by_host_[r.to].push_back(r.from);
+      } else if (r.kind == member) {
+        groups_by_component_[r.to].push_back(r.from - topology_.components.size());
+      } else if (!even_handed.contains(r.from_settings)) {
+        is_referenced_individually_[r.to] = true;
       }
-    }
-    for (const auto& [component, work] : topology_.planned_work_by_component())
-      is_referenced_individually_[component] = true;  // maintenance treats members individually
-    for (const TopologyService& service : topology_.services)
-      mark_dependencies(service.dependencies);
-    for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
-      const TopologyGroup& group = topology_.groups[g];
-      mark_dependencies(group.dependencies);
-      mark_dependencies(group.check_dependencies);
-      mark_dependencies({group.failover_dependencies});
-      for (const auto& levels : group.fencing_levels) mark_dependencies(levels);
-      if (group.quorum_witness) is_referenced_individually_[*group.quorum_witness] = true;
-      for (const std::size_t c : group.component_members()) groups_by_component_[c].push_back(g);
-    }
+    });
+  }
+
+  const std::string& text_of(const Settings& settings) const {
+    std::string& text = texts_[&settings];
+    if (text.empty()) text = text_without_relations(settings);
+    return text;
   }
 
   /// Describes a link as seen from component `c`: other end, settings, dependencies, domains.
@@ -153,8 +95,8 @@ class InterchangeableComponentFinder {
     const TopologyComponent& link = topology_.components[link_index];
     const std::size_t other = link.link_end_components[0] == c ? link.link_end_components[1]
                                                                : link.link_end_components[0];
-    std::string text = fmt::format("{} {} {} ", other, canonical_text(*link.source),
-                                   signature_of(link.dependencies));
+    std::string text =
+        fmt::format("{} {} {} ", other, text_of(*link.source), signature_of(link.dependencies));
     for (const std::size_t domain : link.failure_domains) text += fmt::format("d{} ", domain);
     return text;
   }
@@ -167,7 +109,7 @@ class InterchangeableComponentFinder {
       return std::nullopt;
     }
     if (component.failure_modes().empty() || is_referenced_individually_[c]) return std::nullopt;
-    std::string equivalence_key = component.kind->schema.name + canonical_text(*component.source) +
+    std::string equivalence_key = component.kind->schema.name + text_of(*component.source) +
                                   signature_of(component.dependencies);
     equivalence_key += placement_signatures_[c];
     for (const std::size_t domain : component.failure_domains)
@@ -266,6 +208,7 @@ class InterchangeableComponentFinder {
   const Topology& topology_;
   const std::deque<CompiledGroup>& groups_;
   const Model& model_;
+  mutable std::map<const Settings*, std::string> texts_;
   std::vector<std::string> placement_signatures_ = placement_signatures(topology_);
   std::vector<std::vector<std::size_t>> links_by_component_;
   std::vector<bool>

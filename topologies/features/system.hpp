@@ -41,7 +41,8 @@ struct System {
   DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
   std::vector<MemberPairConnectivity> member_connectivity;
-  std::vector<MemberClass> member_classes;  ///< by component, then by group of the topology
+  std::vector<MemberClass> member_classes;      ///< by component, then by group of the topology
+  std::vector<double> restart_of_dependants_s;  ///< by component; see parts.hpp
   /// True if there are scripted faults, load growth, scheduled scale-outs or one-off events, such
   /// as the replacement of a worn part at the end of its lifetime.
   bool has_scripted_faults_growth_or_one_offs = false;

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/policies/policy_keys.hpp"
+#include "topologies/document/relations.hpp"
 #include "topologies/structure/quorum_roles.hpp"
 #include "topologies/structure/wiring.hpp"
 
@@ -14,28 +15,14 @@ namespace {
 
 /// Flags the components that are referenced individually, which makes them not interchangeable.
 std::vector<bool> flag_individually_referenced_components(const Topology& topology) {
-  std::vector<bool> is_referenced(topology.components.size(), false);
-  const auto mark = [&](const std::vector<AnyOfDependency>& clauses) {
-    for (const AnyOfDependency& clause : clauses) {
-      for (const ComponentOrGroupRef ref : clause) {
-        if (!ref.is_group) is_referenced[ref.index] = true;
-      }
-    }
-  };
-  for (const TopologyComponent& component : topology.components) {
-    mark(component.dependencies);
-    for (const std::size_t host : component.candidate_hosts) is_referenced[host] = true;
-    if (component.replication_target) is_referenced[*component.replication_target] = true;
-    if (component.replication_source) is_referenced[*component.replication_source] = true;
-    if (component.has_network_role(NetworkRole::client)) {
-      is_referenced[static_cast<std::size_t>(&component - topology.components.data())] = true;
-    }
-  }
-  for (const TopologyGroup& group : topology.groups) {
-    mark(group.dependencies);
-    if (group.quorum_witness) is_referenced[*group.quorum_witness] = true;
-  }
-  for (const TopologyService& service : topology.services) mark(service.dependencies);
+  using enum Relation::Kind;
+  std::vector<bool> is_referenced(entry_of_service(topology, 0));
+  for (std::size_t c = 0; c < topology.components.size(); ++c)
+    is_referenced[c] = topology.components[c].has_network_role(NetworkRole::client);
+  for_each_relation(topology, [&](const Relation& r) {
+    if (r.kind == dependency || r.kind == host || r.kind == stream || r.kind == witness)
+      is_referenced[r.to] = true;
+  });
   return is_referenced;
 }
 

@@ -171,8 +171,10 @@ class HostedComponentScheduler final : public Reaction {
   /// Removes the component from its host, and wakes the components that wait for capacity.
   void leave_host(ReactionContext& context) const {
     if (context.variable(guest_.current_host_number) == 0) return;
-    const bool others_wait_for_room = !cluster_.has_queue && cluster_.has_capacity_limits() &&
-                                      context.value(cluster_.any_guest_waits());
+    const bool others_wait_for_room =
+        !cluster_.has_queue && cluster_.has_capacity_limits() &&
+        context.value(cluster_.any_guest_waits()) &&
+        cluster_.accepts_guests(context, cluster_.host_of(context, config_.guest));
     cluster_.set_host_number(context, config_.guest, 0);
     for (std::size_t g = 0; others_wait_for_room && g < cluster_.guests.size(); ++g) {
       if (cluster_.waits_for_host(context, g)) cluster_.wake_guest(context, g);

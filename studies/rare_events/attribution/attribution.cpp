@@ -104,7 +104,10 @@ void ImpactAttribution::follow_redrawn_repairs() {
 
 void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
   if (std::exchange(are_write_rates_stale_, false)) loss_attribution_.update_write_rates(snapshot);
-  episodes_.end_instant(snapshot, impaired_elements_.add_newly_impaired(snapshot));
+  const std::size_t first_new = impaired_elements_.add_newly_impaired(snapshot);
+  episodes_.end_instant(snapshot, first_new);
+  for (std::size_t i = first_new; i < impaired_elements_.all().size() && on_impairment; ++i)
+    on_impairment(impaired_elements_.all()[i].id);
   loss_attribution_.end_instant(snapshot.time_s);
   excursions_.update_deviations(snapshot.root_cause);
   impaired_elements_.remove_recovered(snapshot.state);

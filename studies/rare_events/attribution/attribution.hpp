@@ -57,6 +57,9 @@ class ImpactAttribution final : public Observer {
                                  std::span<const double> numbers) override;
   void on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) override;
 
+  /// Called with each newly impaired element, before the impact of that instant is counted.
+  std::function<void(std::uint32_t element)> on_impairment;
+
  private:
   DowntimeAndLossLedger& ledger_;
   const StateView* state_ = nullptr;  ///< the simulator that is being observed

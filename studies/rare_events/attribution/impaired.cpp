@@ -11,9 +11,12 @@ ImpairedElements::ImpairedElements(const System& system, const RareEventSourceLi
       random_sources_(sources),
       has_data_signals_(sources.impairable_element_count()),
       in_service_signals_(sources.impairable_element_count(), kNone<SignalId>),
+      has_restarting_dependants_(sources.impairable_element_count()),
       cause_time_by_element_(sources.impairable_element_count(), kNotImpaired) {
-  for (const CompiledComponent& component : system.components) {
+  for (std::size_t c = 0; c < system.components.size(); ++c) {
+    const CompiledComponent& component = system.components[c];
     if (component.id == kNone<ComponentId>) continue;
+    has_restarting_dependants_[index(component.id)] = system.restart_of_dependants_s[c] > 0;
     has_data_signals_[index(component.id)] = component.data_complete_signals;
     if (component.in_service == kNone<SignalId>) continue;
     in_service_signals_[index(component.id)] = component.in_service;
@@ -69,6 +72,7 @@ void ImpairedElements::add(const Impairment& element) {
 void ImpairedElements::clear() {
   for (const Impairment& element : elements_) cause_time_by_element_[element.id] = kNotImpaired;
   elements_.clear();
+  element_by_restarting_dependant_.clear();
 }
 
 void ImpairedElements::begin_run(const StateView& state_view) {
@@ -86,6 +90,7 @@ void ImpairedElements::begin_run(const StateView& state_view) {
 void ImpairedElements::copy_from(const ImpairedElements& other) {
   clear();
   for (const Impairment& element : other.elements_) add(element);
+  element_by_restarting_dependant_ = other.element_by_restarting_dependant_;
 }
 
 std::size_t ImpairedElements::add_newly_impaired(const ObserverRunView& snapshot) {
@@ -114,10 +119,41 @@ void ImpairedElements::blame_on_earlier_cause(std::size_t i, CauseTime cause_tim
   cause_time_by_element_[elements_[i].id] = elements_[i].cause_time = cause_time;
 }
 
+std::uint32_t ImpairedElements::element_behind(std::uint32_t component) const {
+  const auto found = element_by_restarting_dependant_.find(component);
+  return found == element_by_restarting_dependant_.end() ? component : found->second;
+}
+
+/// Restarts begin when an element, or one of its dependants, has just come back.
+void ImpairedElements::follow_restarts(const StateView& state_view) {
+  const auto is_restarting_dependant = [&](std::uint32_t c) {
+    return state_view.is_restarting(ComponentId(c)) && !cause_time_of(c);
+  };
+  std::optional<std::uint32_t> cause;
+  std::erase_if(element_by_restarting_dependant_, [&](const auto& entry) {
+    if (is_restarting_dependant(entry.first)) return false;
+    if (has_restarting_dependants_[entry.first] != 0) cause = entry.second;
+    return true;
+  });
+  for (const Impairment& element : elements_) {
+    if (has_restarting_dependants_[element.id] != 0 && !element.is_up &&
+        is_up(element.id, state_view))
+      cause = element.id;
+  }
+  if (!cause) return;
+  for (const ComponentId id : model_.restartable_components) {
+    const auto c = static_cast<std::uint32_t>(id);
+    if (is_restarting_dependant(c)) element_by_restarting_dependant_.emplace(c, *cause);
+  }
+}
+
 void ImpairedElements::remove_recovered(const StateView& state_view) {
+  follow_restarts(state_view);
   for (Impairment& element : elements_) {
     element.is_up = is_up(element.id, state_view);
-    if (element.is_up && has_data_and_is_in_service(element.id, state_view))
+    const auto is_dependant = [&](const auto& entry) { return entry.second == element.id; };
+    if (element.is_up && has_data_and_is_in_service(element.id, state_view) &&
+        std::ranges::none_of(element_by_restarting_dependant_, is_dependant))
       cause_time_by_element_[element.id] = kNotImpaired;
   }
   std::erase_if(elements_, [&](const Impairment& element) { return !cause_time_of(element.id); });

@@ -1,5 +1,6 @@
 // Tracks the impaired elements of a run: the components that have failed, are missing data or are
-// under maintenance, and the load surges in progress.
+// under maintenance, and the load surges in progress. A component that has failed stays impaired
+// until its dependants have restarted.
 #pragma once
 
 #include <cstdint>
@@ -54,6 +55,8 @@ class ImpairedElements {
   bool has_data(std::uint32_t component, const StateView& state_view) const;
   /// Returns the impaired component whose in-service signal is `signal`, or nullopt.
   std::optional<std::uint32_t> component_in_maintenance(SignalId signal) const;
+  /// Returns the element after whose failure `component` is restarting, or else `component`.
+  std::uint32_t element_behind(std::uint32_t component) const;
 
  private:
   static constexpr CauseTime kNotImpaired = -2.0;
@@ -63,6 +66,7 @@ class ImpairedElements {
   bool has_data_and_is_in_service(std::uint32_t element, const StateView& state_view) const;
   void add(const Impairment& element);
   void clear();
+  void follow_restarts(const StateView& state_view);
 
   const Model& model_;
   const RareEventSourceList& random_sources_;
@@ -70,6 +74,8 @@ class ImpairedElements {
   std::vector<std::vector<SignalId>> has_data_signals_;
   std::vector<SignalId> in_service_signals_;  ///< by component; kNone: it has no maintenance
   std::vector<std::uint32_t> components_with_maintenance_;
+  std::vector<std::uint8_t> has_restarting_dependants_;  ///< by element
+  std::map<std::uint32_t, std::uint32_t> element_by_restarting_dependant_;
   std::vector<Impairment> elements_;
   std::vector<CauseTime> cause_time_by_element_;
 };

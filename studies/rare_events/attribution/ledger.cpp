@@ -58,18 +58,21 @@ void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
   const double weight = counting.sampling_weight;
   impact_totals[impact_index] += weight * amount;
   if (counting.own_impacts == nullptr || !(weight * amount > 0)) return;
-  for (const BranchImpact& so_far : *counting.own_impacts) {
-    if (so_far.impact_index == impact_index && so_far.weight != weight) {
-      impacts_at_weight_changes.push_back(
-          {impact_index, so_far.amount, 0.0, so_far.weight - weight});
-    }
+  const auto so_far = std::ranges::lower_bound(*counting.own_impacts, impact_index, {},
+                                               &BranchImpact::impact_index);
+  if (so_far != counting.own_impacts->end() && so_far->impact_index == impact_index &&
+      so_far->weight != weight) {
+    impacts_at_weight_changes.push_back(
+        {impact_index, so_far->amount, 0.0, so_far->weight - weight});
   }
   add_branch_impact({impact_index, amount, weight * amount, weight}, *counting.own_impacts);
 }
 
 void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& totals) {
-  auto entry = std::ranges::find(totals, impact.impact_index, &BranchImpact::impact_index);
-  if (entry == totals.end()) entry = totals.insert(entry, {impact.impact_index});
+  auto entry =
+      std::ranges::lower_bound(totals, impact.impact_index, {}, &BranchImpact::impact_index);
+  if (entry == totals.end() || entry->impact_index != impact.impact_index)
+    entry = totals.insert(entry, {impact.impact_index});
   entry->weight = impact.weight;
   entry->amount += impact.amount;
   entry->weighted_amount += impact.weighted_amount;

@@ -80,6 +80,7 @@ struct BranchImpact {
   double weight = 0.0;  ///< when the amount last grew
 };
 
+/// Keeps `totals` in the order of their impact indices.
 void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& totals);
 
 struct ImpactCountingState;
@@ -92,6 +93,11 @@ struct DowntimeAndLossLedger {
                         const RarityAndBlameRules* episode_rules, const MeasureOptions& options);
   /// Resets the totals. Call it before each run.
   void clear();
+  /// Returns the CPU time spent on finding cut sets. It depends on caches, and thus on what a
+  /// thread did before, so only the searches and pilots may use it.
+  std::uint64_t cut_set_cpu_ns() const {
+    return 8 * (cut_finder.step_count() + attribution_cut_finder.step_count());
+  }
   void add_impact(std::size_t impact_index, const ImpactCountingState& counting, double amount);
   /// Returns the impaired members of the group with the most impaired members, in ascending order.
   CutSet members_of_most_impaired_group(const ImpairedElements& impaired) const;

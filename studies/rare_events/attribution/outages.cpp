@@ -30,6 +30,7 @@ OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCounti
                                return s.parent_service_index.has_value();
                              }) > kMaxSubServicesWithOwnCauses) {
   for (std::size_t s = 0; s < history_by_service_.size(); ++s) {
+    if (representative_of(s, ledger.system.services) != s) continue;
     service_by_signal_[index(ledger.system.services[s].available)] = static_cast<std::int32_t>(s);
   }
 }
@@ -44,7 +45,7 @@ void OutageAttribution::on_signal_change(const ObserverRunView& snapshot, Signal
   const std::int32_t service = service_by_signal_[index(signal)];
   if (service == kNoService) return;
   const auto i = static_cast<std::uint32_t>(service);
-  if (!value) {
+  if (!value && ledger_.rules != nullptr) {  // a search needs no root causes
     last_cause_by_service_[i] =
         ledger_.cause_finder.find_cause(snapshot, i, static_cast<std::uint32_t>(root_cause),
                                         RootCauseFinder::AttributedImpact::outage_start);
@@ -58,7 +59,9 @@ void OutageAttribution::begin_trunk(const ObserverRunView& snapshot) {
   std::ranges::fill(outage_by_service_, kNoOutage);
   std::fill(history_by_service_.begin(), history_by_service_.end(), ServiceOutageHistory{});
   for (std::uint32_t i = 0; i < history_by_service_.size(); ++i) {
-    if (snapshot.state.value(ledger_.system.services[i].available)) continue;
+    if (snapshot.state.value(ledger_.system.services[i].available) ||
+        representative_of(i, ledger_.system.services) != i)
+      continue;
     open_outage({.service = i, .start_s = snapshot.time_s, .cause = last_cause_by_service_[i]});
     attribute_to_multiple_failures(open_outages_.back(), snapshot.state);
     attribute_to_single_failure(open_outages_.back());
@@ -195,7 +198,9 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
     if (element.is_up) down_elements_.push_back(element.id);
   }
   const auto impairment_order = [&](std::uint32_t c) {
-    return std::pair(impaired_elements_.cause_time_of(c).value_or(kCauseBeforeRunStart), c);
+    return std::pair(impaired_elements_.cause_time_of(impaired_elements_.element_behind(c))
+                         .value_or(kCauseBeforeRunStart),
+                     c);
   };
   std::sort(down_elements_.begin(), down_elements_.end(),
             [&](auto a, auto b) { return impairment_order(a) < impairment_order(b); });
@@ -221,6 +226,7 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
     if (cut.empty() && delay.size() < 2)
       cut = elements_causing_recovery_delay(outage.service, delay);
   }
+  for (std::uint32_t& element : cut) element = impaired_elements_.element_behind(element);
   std::sort(cut.begin(), cut.end());
   cut.erase(std::unique(cut.begin(), cut.end()), cut.end());
   if (!cut.empty()) {
@@ -251,6 +257,7 @@ void OutageAttribution::attribute_to_single_failure(Outage& outage) const {
 }
 
 void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunView& snapshot) {
+  if (ledger_.rules == nullptr) return;
   ++ledger_.attribution_steps_for_cpu_estimate;
   const std::uint32_t cause = ledger_.cause_finder.find_cause(
       snapshot, outage.service, outage.cause, RootCauseFinder::AttributedImpact::ongoing_outage);

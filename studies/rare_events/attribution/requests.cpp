@@ -11,7 +11,8 @@ FailedRequestAttribution::FailedRequestAttribution(DowntimeAndLossLedger& ledger
                                                    const RareDrawAftermathTracker& episodes)
     : ledger_(ledger), counting_(counting), impaired_elements_(impaired), episodes_(episodes) {
   for (std::size_t s = 0; s < ledger.impact_indexer.service_count; ++s) {
-    if (ledger.system.services[s].has_load) failing_requests_by_service_.push_back({.service = s});
+    if (ledger.system.services[s].has_load && representative_of(s, ledger.system.services) == s)
+      failing_requests_by_service_.push_back({.service = s});
   }
 }
 
@@ -26,7 +27,7 @@ void FailedRequestAttribution::on_numeric_outputs_change(const ObserverRunView& 
     const double failing_per_s = std::max(0.0, rates.offered_per_s - rates.served_per_s);
     load.has_started_failing = failing_per_s > 0 && load.failing_per_s == 0;
     load.failing_per_s = failing_per_s;
-    if (!load.has_started_failing) continue;
+    if (!load.has_started_failing || ledger_.rules == nullptr) continue;
     load.cause = ledger_.cause_finder.find_cause(
         snapshot, load.service, static_cast<std::uint32_t>(snapshot.root_cause),
         RootCauseFinder::AttributedImpact::failed_requests);

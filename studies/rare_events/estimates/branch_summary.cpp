@@ -118,8 +118,10 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
                                                                       : BivariateRunSums{};
 }
 
-BranchSummarizer::BranchSummarizer(const DowntimeAndLossLedger& ledger, const Campaign& campaign)
+BranchSummarizer::BranchSummarizer(DowntimeAndLossLedger& ledger, const Campaign& campaign,
+                                   const EqualParts& equal_parts)
     : ledger_(ledger),
+      equal_parts_(equal_parts),
       uses_mean_weights_(!campaign.splits_frequent_and_rare_impact),
       branch_impact_totals_(ledger.impact_indexer.index_count()) {}
 
@@ -139,13 +141,14 @@ void BranchSummarizer::add_branch(std::span<const BranchImpact> impacts) {
 }
 
 void BranchSummarizer::add_to_size_class(const BranchImpact& impact) {
+  const auto [first, share] = equal_parts_.class_of(impact.impact_index);
   const std::uint32_t key =
-      impact_size_key(impact.impact_index, CountedBy::branch, impact_size_class_of(impact.amount));
+      impact_size_key(first, CountedBy::branch, impact_size_class_of(impact.amount));
   auto size_total = std::ranges::lower_bound(size_class_totals_, key, {}, &SizeClassTotal::key);
   if (size_total == size_class_totals_.end() || size_total->key != key)
     size_total = size_class_totals_.insert(size_total, {key});
   const double weighted =
-      uses_mean_weights_ ? impact.weighted_amount : impact.weight * impact.amount;
+      share * (uses_mean_weights_ ? impact.weighted_amount : impact.weight * impact.amount);
   size_total->weighted_impact += weighted;
   size_total->frequency += weighted / impact.amount;
 }
@@ -159,9 +162,10 @@ void BranchSummarizer::add_impact_by_size_class(RunsSummary& summary) {
         ledger_.impact_totals[impact_index] - branch_impact_totals_[impact_index];
     // Skip it if the branches counted all the impact, so that the remainder is rounding error.
     if (!(trunk_impact > 1e-9 * ledger_.impact_totals[impact_index])) continue;
+    const auto [first, share] = equal_parts_.class_of(impact_index);
     size_class_totals_.push_back(
-        {impact_size_key(impact_index, CountedBy::trunk, impact_size_class_of(trunk_impact)),
-         trunk_impact, 1.0});
+        {impact_size_key(first, CountedBy::trunk, impact_size_class_of(trunk_impact)),
+         share * trunk_impact, share});
   }
   if (size_class_totals_.empty()) return;
   auto& by_size = summary.services.front().extra_measure_sums[kImpactBySizeKey];
@@ -171,6 +175,8 @@ void BranchSummarizer::add_impact_by_size_class(RunsSummary& summary) {
 
 void BranchSummarizer::end_run(std::uint32_t run, RunsSummary* summary) {
   if (summary != nullptr) {
+    add_impact_by_size_class(*summary);
+    equal_parts_.average(ledger_);
     ++summary->runs;
     ++summary->runs_by_statistical_batch[run % DurationsWithCensoring::kRunGroupCount];
     for (std::size_t s = 0; s < ledger_.impact_indexer.service_count; ++s) {
@@ -189,7 +195,6 @@ void BranchSummarizer::end_run(std::uint32_t run, RunsSummary* summary) {
       const double violations = ledger_.weighted_violating_runs_by_objective[i];
       if (violations > 0) shared_sums[kFirstViolationsKey][i].add(violations, 0.0);
     }
-    add_impact_by_size_class(*summary);
     if (added_time_s_ != 0) shared_sums[kExcursionTimeKey][0].add(added_time_s_, excursion_time_s_);
     for (const auto& [key, by_impact] : excursions_) {
       for (const auto& [impact_index, sums] : by_impact) shared_sums[key][impact_index].merge(sums);

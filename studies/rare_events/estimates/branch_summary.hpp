@@ -3,6 +3,7 @@
 #pragma once
 
 #include "studies/rare_events/attribution/ledger.hpp"
+#include "studies/rare_events/estimates/equal_parts.hpp"
 
 namespace nines {
 
@@ -66,7 +67,8 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
 /// Turns the totals of each run and its branches into one sample of a `RunsSummary`.
 class BranchSummarizer {
  public:
-  BranchSummarizer(const DowntimeAndLossLedger& ledger, const Campaign& campaign);
+  BranchSummarizer(DowntimeAndLossLedger& ledger, const Campaign& campaign,
+                   const EqualParts& equal_parts);
   /// Records the downtime and losses of the branch that has just ended.
   void add_branch(std::span<const BranchImpact> impacts);
   /// Records the weighted time that is added to the run's length, and that spent in excursions.
@@ -84,7 +86,8 @@ class BranchSummarizer {
   void add_to_size_class(const BranchImpact& impact);
   void add_impact_by_size_class(RunsSummary& summary);
 
-  const DowntimeAndLossLedger& ledger_;
+  DowntimeAndLossLedger& ledger_;
+  const EqualParts& equal_parts_;
   bool uses_mean_weights_;  ///< as in older stores; overstates how often events are large
   /// By `ImpactIndexer` index: total of the current run's branches.
   std::vector<double> branch_impact_totals_;

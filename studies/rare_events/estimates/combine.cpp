@@ -266,6 +266,26 @@ void allow_for_another_excursion(const RunsSummary& branches, const DowntimeOrLo
       e.high + largest * metric.per_run_to_metric_unit / static_cast<double>(branches.runs));
 }
 
+/// Branches hit an unknown cut set only by chance, and the less often the more failure modes there
+/// are. What they found of such sets may then be a small part.
+void allow_for_unknown_cut_sets(const System& system, const DowntimeOrLossMetric& metric,
+                                Estimates& estimates) {
+  constexpr double kFewModes = 40.0;
+  constexpr double kMaxFactor = 15.0;
+  if (metric.kind != DowntimeOrLossMetric::Kind::downtime) return;
+  const ServiceEstimates& service = estimates.services[metric.service_or_group_index];
+  const double factor = std::min(
+      kMaxFactor, (static_cast<double>(system.model->failure_modes.size()) - kFewModes) / 3);
+  const double share = service.unforeseen_cut_set_downtime_share.value;
+  const Estimate e = service.unavailability;
+  if (factor <= 0 || !has_unforeseen_cut_sets(service) || service.parent_service_index) return;
+  metric.widen_interval(estimates, e.low, e.high + factor * share * e.value);
+  metric.add_warning(estimates, {{Cause{.detail = "unlisted cut sets"}},
+                                 kYear_s / (share * service.outages_per_year.value),
+                                 share,
+                                 SamplingWarning::Reason::not_sampled});
+}
+
 /// True if lasting states change a steady-state metric. The warm-up of plain runs is too short for
 /// such states to become as frequent as they are in the long run.
 bool depends_on_lasting_states(const RunsSummary& branches, const DowntimeOrLossMetric& metric,
@@ -358,6 +378,8 @@ PlainAndRareEventEstimates estimate_separately(const System& system, const Campa
       const UndersampledDowntimeOrLoss undersampled = measure_undersampled_impact(
           *outcome.rare_event_summary, metric.impact_index, outcome.summary.runs);
       allow_for_another_excursion(*outcome.rare_event_summary, metric, separate.from_rare_events);
+      if (!campaign.has_legacy_assessment)
+        allow_for_unknown_cut_sets(system, metric, separate.from_rare_events);
       const Estimate plain = metric.estimate_in(separate.plain);
       const double high = widened_upper_limit(plain, undersampled, metric.per_run_to_metric_unit,
                                               campaign.confidence);

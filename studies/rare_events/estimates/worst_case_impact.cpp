@@ -70,9 +70,13 @@ std::vector<UnsampledSourceWorstCase> worst_cases_of_unsampled_sources(
   const bool is_checked = are_all_rare_causes_covered(outcome);
   const Model& model = *system.model;
   std::vector<bool> destroys_data(model.event_source_count());
-  for (const CompiledComponent& component : system.components) {
-    for (const CompiledFailureMode& mode : component.failure_modes)
+  std::vector<double> aftermath_s(model.event_source_count());
+  for (std::size_t c = 0; c < system.components.size(); ++c) {
+    for (const CompiledFailureMode& mode : system.components[c].failure_modes) {
       destroys_data[index(mode.id)] = mode.destroys_data;
+      aftermath_s[index(mode.id)] = system.restart_of_dependants_s[c] +
+                                    (mode.destroys_data ? system.longest_mean_recovery_s : 0.0);
+    }
   }
   const double missed_per_run = zero_event_upper_bound(outcome.summary.runs, campaign.confidence);
   std::map<std::uint32_t, UnsampledSourceWorstCase> by_similarity_class;
@@ -86,6 +90,10 @@ std::vector<UnsampledSourceWorstCase> worst_cases_of_unsampled_sources(
     if (is_checked &&
         impact.events_per_run * static_cast<double>(outcome.summary.runs) >= kMinEventsToSkipBound)
       continue;
+    if (is_arrival && !campaign.has_legacy_assessment) {
+      impact.outage_per_event_s = std::min(
+          campaign.horizon_s, impact.outage_per_event_s + aftermath_s[index(source.event)]);
+    }
     impact.destroys_data = is_arrival && destroys_data[index(source.event)];
     const auto [peers, is_first] = by_similarity_class.try_emplace(source.similarity_class, impact);
     if (!is_first) peers->second.events_per_run += impact.events_per_run;

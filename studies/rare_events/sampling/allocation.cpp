@@ -34,6 +34,7 @@ constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
 constexpr double kMinCoverageBranchesPerSimilarityClass = 30.0;
 constexpr double kMinCoverageBranchesPerSource = 3.0;
 constexpr double kCoverageCpuBudget_us = 1e5;
+constexpr double kMaxCpuBesideCoverage_us = 1.5e6;
 // A stock of spares is covered by branches at this many of its orders.
 constexpr double kCoverageOrdersPerStock = 2000.0;
 constexpr double kCoverageBranchesPerOrder = 8.0;
@@ -67,6 +68,7 @@ BranchBudgetAllocator::BranchBudgetAllocator(const System& system, const Campaig
       guessed_cpu_per_branch_us_(1.0 + 20.0 * cpu_per_event_us(system) +
                                  0.005 * static_cast<double>(system.model->event_source_count())),
       strata_(impairment_type_count_ + sources.size()),
+      max_cpu_us_by_class_(sources.similarity_class_count()),
       branch_impact_totals_(ImpactIndexer(system).index_count()),
       run_impact_sums_(branch_impact_totals_.size()) {}
 
@@ -75,6 +77,11 @@ void BranchBudgetAllocator::add_pilot_branch(std::uint32_t stratum, double mean_
   StratumPilotTotals& totals = strata_[stratum];
   totals.occurrences += 1.0 / mean_branch_count;
   totals.cpu_us += cpu_us / mean_branch_count;
+  if (is_arrival_stratum(stratum)) {
+    double& max_us =
+        max_cpu_us_by_class_[random_sources_[stratum - impairment_type_count_].similarity_class];
+    max_us = std::max(max_us, cpu_us);
+  }
   for (const BranchImpact& entry : impacts) {
     totals.impact_sum.resize(run_impact_sums_.size());
     totals.impact_sum_of_squares.resize(run_impact_sums_.size());
@@ -130,7 +137,14 @@ double BranchBudgetAllocator::occurrences_per_run(std::uint32_t stratum) const {
 
 double BranchBudgetAllocator::cpu_per_branch_us(std::uint32_t stratum) const {
   const StratumPilotTotals& totals = strata_[stratum];
-  return totals.occurrences > 0 ? totals.cpu_us / totals.occurrences : guessed_cpu_per_branch_us_;
+  if (totals.occurrences > 0) return totals.cpu_us / totals.occurrences;
+  // A pilot of slow runs may have tried only one of three zones, whose failures cost the most.
+  const bool has_peers = are_runs_slow() && is_arrival_stratum(stratum);
+  return std::max(
+      guessed_cpu_per_branch_us_,
+      has_peers
+          ? max_cpu_us_by_class_[random_sources_[stratum - impairment_type_count_].similarity_class]
+          : 0.0);
 }
 
 /// Groups the strata that can occur by similarity class. A single point of failure stays alone.
@@ -335,7 +349,9 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
       coverage_us += branches_per_source(group) * cpu_per_branch_us(i);
   }
   // At least two blocks, because the confidence intervals of quantiles compare blocks.
-  const double runs = std::max(2.0 * runs_per_block, coverage_us / (coverage_cpu_ratio_ * run_us));
+  const double runs = std::max(
+      2.0 * runs_per_block, std::min(coverage_us, coverage_cpu_ratio_ * kMaxCpuBesideCoverage_us) /
+                                (coverage_cpu_ratio_ * run_us));
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
       const double max_branches = i < impairment_type_count_ ? kMaxCoverageBranchesPerImpairment

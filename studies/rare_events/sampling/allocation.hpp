@@ -84,6 +84,7 @@ class BranchBudgetAllocator {
   double coverage_cpu_ratio_;
   double guessed_cpu_per_branch_us_;
   std::vector<StratumPilotTotals> strata_;
+  std::vector<double> max_cpu_us_by_class_;  ///< of a branch at a rare arrival, by similarity class
   /// By `ImpactIndexer` index: total of the current run's branches.
   std::vector<double> branch_impact_totals_;
   /// By `ImpactIndexer` index: run totals without (x) and with branches (y).

@@ -47,6 +47,11 @@ ImportanceSamplingDrawHook::ImportanceSamplingDrawHook(const Model& model,
       sizes.size_of_worst_set = set.elements.size();
     }
   }
+  for (std::uint32_t element = 0; element < set_sizes_by_element_.size(); ++element) {
+    std::size_t& size = set_sizes_by_element_[element].size_of_worst_set;
+    for (const FailureSets::Place place : sets.thresholds_containing(element))
+      size = std::max(size, sets.thresholds()[place.threshold].size());
+  }
   for (const FailureMode& mode : model.failure_modes) {
     const std::uint32_t tail = sources.long_tail_source(mode.repair_time);
     const Distribution& distribution = model.distribution(mode.repair_time);
@@ -67,6 +72,8 @@ void ImportanceSamplingDrawHook::reset(std::uint64_t seed) {
   inverse_likelihood_ratio_ = 1.0;
   biased_repairs_left_ = repairs_left_in_worst_set_ = 1;
   biased_sources_.clear();
+  next_repairs_s_.clear();
+  is_paused_ = false;
 }
 
 void ImportanceSamplingDrawHook::allow_more_biased_repairs_for(std::uint32_t element) {
@@ -165,7 +172,8 @@ bool ImportanceSamplingDrawHook::can_add_to_branch_impact(std::uint32_t componen
 
 bool ImportanceSamplingDrawHook::try_reserve_biased_draw(std::uint32_t source,
                                                          EventSourceId root_cause) {
-  if (source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch) return false;
+  if (is_paused_ || source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch)
+    return false;
   const std::ptrdiff_t limit = is_resupply_time(random_sources_[source].distribution)
                                    ? kMaxBiasedResupplyTimes
                                    : kMaxBiasedDrawsPerSource;
@@ -263,7 +271,9 @@ double ImportanceSamplingDrawHook::override_duration_s(const DrawContext& site,
   const std::uint32_t tail = random_sources_.long_tail_source(distribution);
   if (forced_draw_) {
     if (reseed_if_forced_draw()) drawn_s = std::exchange(forced_draw_, std::nullopt)->value_s;
-  } else if (should_lengthen_repair(site.event_source)) {
+  } else if (const auto repair = next_repairs_s_.extract(site.event_source)) {
+    drawn_s = repair.mapped();
+  } else if (!is_paused_ && should_lengthen_repair(site.event_source)) {
     drawn_s = draw_long_repair_s(FailureModeId(static_cast<std::uint32_t>(site.event_source)));
   } else if (try_reserve_biased_draw(tail, site.root_cause)) {
     const bool is_heavy = random_sources_[tail].is_heavy_tailed;

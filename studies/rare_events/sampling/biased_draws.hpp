@@ -36,6 +36,11 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   void begin_before_rare_draw(std::uint64_t seed, std::optional<ForcedDraw> forced);
   /// Multiplies the branch's weight by the likelihood ratio of the draws since the last call.
   void apply_likelihood_ratio();
+  /// No draw is biased while a branch counts nothing, because its weight of 0 would lose the ratio.
+  void set_paused(bool is_paused) { is_paused_ = is_paused; }
+  void set_next_repair_time(EventSourceId mode, double repair_s) {
+    next_repairs_s_[mode] = repair_s;
+  }
 
   void on_event_begin(double now_s, EventSourceId event) override;
   double override_duration_s(const DrawContext& site, DistributionId distribution,
@@ -79,6 +84,8 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   // State of the current branch. Each biased draw multiplies its weight, so such draws are limited.
   std::uint64_t rng_state_ = 0;
   std::optional<ForcedDraw> forced_draw_;
+  std::map<EventSourceId, double> next_repairs_s_;
+  bool is_paused_ = false;
   double inverse_likelihood_ratio_ = 1.0;
   /// Probability that the next light-tailed repair time is drawn from the extreme tail.
   double far_tail_probability_ = 0.0;

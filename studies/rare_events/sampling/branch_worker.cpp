@@ -20,6 +20,8 @@ constexpr int kMaxExcursionPeriods = 256;
 constexpr int kHarmlessExcursionThinning = 4;
 // Excursions within more than this many others are thinned tenfold for each further level.
 constexpr std::size_t kMaxFullySampledDepth = 2;
+// The CPU time of a branch's events allows for up to this much time to find its cut sets.
+constexpr std::uint64_t kSlowCutSetsCpu_ns = 100'000;
 
 /// A run that forces nothing, and from which branches are split off: the original run, or a branch
 /// that continues through its excursion.
@@ -81,7 +83,7 @@ class RareEventBlockWorker final : public BlockWorker {
         cpu_per_event_ns_(static_cast<std::uint64_t>(1e3 * cpu_per_event_us(system))),
         run_setup_cpu_ns_(static_cast<std::uint64_t>(1e3 * run_setup_cpu_us(model_))),
         ledger_(system, branch_plan_->sources, &branch_plan_->rules, campaign.measure_options),
-        summarizer_(ledger_, campaign),
+        summarizer_(ledger_, campaign, branch_plan_->equal_parts),
         branch_attribution_(ledger_),
         branch_simulator_(model_, simulator_options(), {&branch_attribution_}),
         forcer_(model_, branch_plan_->sources, branch_plan_->failure_sets, branch_simulator_,
@@ -128,6 +130,7 @@ class RareEventBlockWorker final : public BlockWorker {
     }
     if (cancelled) return {};
     if (is_abandoned_) return {std::make_unique<RunsSummary>(), count};
+    branch_plan_->equal_parts.copy_to_members(ledger_.system, *summary);
     for (std::size_t s = 0; s < branch_plan_->undiscovered_outage_share.size(); ++s) {
       summary->services[s].extra_measure_sums[kUndiscoveredOutageShareKey][0].add(
           branch_plan_->undiscovered_outage_share[s], 0.0);
@@ -156,6 +159,7 @@ class RareEventBlockWorker final : public BlockWorker {
       allocator.add_pilot_run(ledger_.impact_totals, ns_to_us(trunk_cpu_ns() - cpu_before_ns));
     }
     plan.excursion_budget = excursion_budget_;
+    plan.cut_set_ns_per_step = slow_cut_sets_ns_ / (1 + ledger_.attribution_steps_for_cpu_estimate);
     return !is_abandoned_;
   }
 
@@ -163,10 +167,14 @@ class RareEventBlockWorker final : public BlockWorker {
   // CPU time is estimated in whole nanoseconds, so that its sum does not depend on which thread
   // simulated which block.
   static double ns_to_us(std::uint64_t ns) { return 1e-3 * static_cast<double>(ns); }
-  std::uint64_t fork_cpu_ns() const { return 500 + 5 * model_.event_source_count(); }
+  std::uint64_t fork_cpu_ns() const {
+    constexpr std::size_t kEventSourcesInCache = 500;  // a larger state is slower to copy
+    const std::size_t count = model_.event_source_count();
+    return 500 + 5 * count + 15 * (count - std::min(count, kEventSourcesInCache));
+  }
   std::uint64_t branch_cpu_ns() const {
     return 2 * cpu_per_event_ns_ * branch_simulator_.event_count() +
-           8 * forcer_.scanned_element_count() + branch_count_ * fork_cpu_ns();
+           8 * forcer_.scanned_element_count() + branch_count_ * fork_cpu_ns() + slow_cut_sets_ns_;
   }
   std::uint64_t event_cpu_ns(const Trunk& trunk) const {
     return cpu_per_event_ns_ * trunk.simulator.event_count() +
@@ -176,7 +184,9 @@ class RareEventBlockWorker final : public BlockWorker {
     return event_cpu_ns(trunks_.front()) + run_count_ * run_setup_cpu_ns_;
   }
   std::uint64_t total_cpu_ns() const {
-    std::uint64_t ns = branch_cpu_ns() + 600 * ledger_.attribution_steps_for_cpu_estimate +
+    const std::uint64_t ns_per_step =
+        600 + (allocator_ == nullptr ? branch_plan_->cut_set_ns_per_step : 0);
+    std::uint64_t ns = branch_cpu_ns() + ns_per_step * ledger_.attribution_steps_for_cpu_estimate +
                        run_count_ * run_setup_cpu_ns_ +
                        excursion_period_count_ * (run_setup_cpu_ns_ + 2 * fork_cpu_ns());
     for (const Trunk& trunk : trunks_) ns += event_cpu_ns(trunk);
@@ -386,6 +396,7 @@ class RareEventBlockWorker final : public BlockWorker {
     const double survival = branch_survival_probability();
     if (!survives(survival, draw.seed)) return;
     const std::uint64_t cpu_before_ns = branch_cpu_ns();
+    cut_set_ns_at_split_ = ledger_.cut_set_cpu_ns();
     // With a forced draw, the branch repeats the original run's random numbers up to that draw.
     branch_simulator_.fork_from(trunk.simulator, draw.forced_draw
                                                      ? trunk.simulator.current_state().branch_id
@@ -444,6 +455,7 @@ class RareEventBlockWorker final : public BlockWorker {
       const double survival = branch_survival_probability();
       if (!survives(survival, hash_mix(seed, i))) continue;
       const std::uint64_t cpu_before_ns = branch_cpu_ns();
+      cut_set_ns_at_split_ = ledger_.cut_set_cpu_ns();
       branch_simulator_.fork_from(trunk.simulator, hash_mix(seed, i) | 1U);
       branch_attribution_.begin_branch(trunk.attribution, branch_simulator_, now_s,
                                        trunk.weight / (branches * survival));
@@ -470,6 +482,10 @@ class RareEventBlockWorker final : public BlockWorker {
 
   void end_branch(std::uint32_t stratum, double survival, std::uint64_t cpu_before_ns) {
     ++branch_count_;
+    // A block also finds the cut sets for the breakdown, which takes about as long again.
+    const std::uint64_t cut_set_ns = ledger_.cut_set_cpu_ns() - cut_set_ns_at_split_;
+    if (allocator_ != nullptr && cut_set_ns > kSlowCutSetsCpu_ns)
+      slow_cut_sets_ns_ += 2 * cut_set_ns;
     const double cpu_us = ns_to_us(branch_cpu_ns() - cpu_before_ns);
     record_impacts(branch_attribution_.own_impacts());
     if (campaign_.steady_state) record_long_branch();
@@ -510,6 +526,8 @@ class RareEventBlockWorker final : public BlockWorker {
   std::uint64_t branch_seed_ = 0;
   std::uint64_t run_count_ = 0;
   std::uint64_t branch_count_ = 0;
+  std::uint64_t cut_set_ns_at_split_ = 0;
+  std::uint64_t slow_cut_sets_ns_ = 0;          ///< counted only during pilot runs
   BranchBudgetAllocator* allocator_ = nullptr;  ///< set only during pilot runs
   std::vector<BranchImpact>
       pilot_impacts_;  ///< of one branch of the original run, with its excursion

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "studies/rare_events/attribution/excursions.hpp"
+#include "studies/rare_events/estimates/equal_parts.hpp"
 #include "studies/rare_events/sampling/allocation.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/rare_events/sampling/excursion_budget.hpp"
@@ -13,11 +14,14 @@ struct BranchPlan {
   FailureSets failure_sets;
   RarityAndBlameRules rules = {};
   BranchAllocation allocation = {};
+  EqualParts equal_parts = {};
   std::shared_ptr<const UsualStates> usual_states = {};
   ExcursionBudget excursion_budget = {0, 0.0};  ///< every block starts with a copy
   std::uint32_t runs_per_block = kRunsPerBlock;
   /// A pilot keeps a quarter as many branches each time its branches use this much CPU time.
   double pilot_cpu_per_thinning_us = 0.0;
+  /// What each update of an outage took in the pilot, where cut sets are unusually slow to find.
+  std::uint64_t cut_set_ns_per_step = 0;
   /// By service: the estimated share of multi-failure outages whose cut sets the search missed.
   std::vector<double> undiscovered_outage_share = {};
 };

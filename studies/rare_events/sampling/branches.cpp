@@ -12,6 +12,7 @@
 #include "studies/rare_events/sampling/episode_rules.hpp"
 #include "studies/rare_events/sampling/injection.hpp"
 #include "studies/rare_events/sampling/lasting_states.hpp"
+#include "studies/rare_events/sampling/part_search.hpp"
 #include "studies/rare_events/sampling/search.hpp"
 
 namespace nines {
@@ -112,8 +113,7 @@ void copy_branch_counts(const BranchPlan& known, BranchPlan& plan) {
 }  // namespace
 
 bool can_sample_rare_events(const System& system, const Campaign& campaign) {
-  return system.components.size() * system.services.size() <= kMaxComponentsTimesServices &&
-         is_horizon_compatible_with_calendar(system, campaign) &&
+  return is_horizon_compatible_with_calendar(system, campaign) &&
          has_exact_lifetime_cdfs(*system.model);
 }
 
@@ -145,6 +145,10 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
   plan.undiscovered_outage_share =
       search_for_failure_sets(system, sources, campaign.seed, cancelled, plan.failure_sets);
   search_by_fault_injection(system, sources, topology, campaign.seed, cancelled, plan.failure_sets);
+  if (topology != nullptr) {
+    search_each_part(system, sources, *topology, campaign, cancelled, plan.failure_sets);
+    plan.equal_parts = EqualParts(*topology, system);
+  }
   add_rules_and_initial_allocation(system, campaign, warm_up, cancelled, plan);
   add_sets_with_lasting_states(system, *plan.usual_states, campaign.seed, cancelled,
                                plan.failure_sets);
@@ -152,7 +156,8 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
     add_rules_and_initial_allocation(system, campaign, warm_up, cancelled, plan);
   const bool has_rare_draws =
       std::ranges::any_of(plan.rules.by_random_source, &RarityAndBlameRules::SourceRule::is_rare);
-  if (plan.failure_sets.all().empty() && sources.spare_stocks().empty() && !has_rare_draws)
+  if (plan.failure_sets.all().empty() && plan.failure_sets.thresholds().empty() &&
+      sources.spare_stocks().empty() && !has_rare_draws)
     return nullptr;
   BranchBudgetAllocator allocator(system, campaign, sources, plan.rules);
   std::uint32_t first_run = kFirstBranchPilotRunNumber;

@@ -18,7 +18,8 @@
 // contribute their own ratios (biased_draws.hpp). Each impact is counted either by the trunk or by
 // the branches of one split, never twice (attribution/ledger.hpp). A branch that leaves an unusual
 // state behind continues as a trunk (attribution/excursions.hpp). combine.hpp merges the result
-// with that of the plain runs.
+// with that of the plain runs. In a large model, thresholds.hpp forces many failures at once, and
+// equal services share their branches (estimates/equal_parts.hpp).
 //
 // The estimates are unbiased because the following always holds:
 //  - A trunk forces nothing. The original run has weight 1, and keeps its own random numbers.
@@ -43,16 +44,12 @@
 
 namespace nines {
 
-/// Nothing is forced in a larger model.
-inline constexpr std::size_t kMaxComponentsTimesServices = 30'000;
-
 /// The failure sets to force and the number of branches to start. A plan holds no reference to the
 /// `System`, so it can be cached.
 struct BranchPlan;
 class FailureSets;
 
 /// Returns false if
-///  - components times services exceeds 30,000;
 ///  - a time to failure has no exact CDF (it is a `sum(...)` or follows the calendar);
 ///  - a steady-state run uses the calendar, and its horizon is neither whole weeks, nor a year, nor
 ///    100 times the longest mean repair time.

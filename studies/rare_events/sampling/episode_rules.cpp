@@ -118,6 +118,10 @@ void choose_causes_of_later_failures(std::vector<BlameCandidate> candidates,
     return std::pair(a.is_in_failure_set, a.impaired_time_share);
   });
   double blame_budget = kMaxTotalBlamedTimeShare;
+  // The more failure modes there are, the less often a branch forces the one that matters.
+  constexpr double kFewCandidates = 100.0;
+  blame_budget *=
+      std::pow(std::min(1.0, kFewCandidates / static_cast<double>(candidates.size())), 2);
   double boost_budget = kMaxTotalBoostedForcingTimeShare;
   for (const BlameCandidate& candidate : candidates) {
     const double max_share =
@@ -199,7 +203,8 @@ RarityAndBlameRules choose_episode_rules(const System& system, const RareEventSo
       std::erase_if(candidates,
                     [&](const BlameCandidate& candidate) { return candidate.source == source; });
     }
-    candidates.push_back({!sets.sets_containing(mode.element).empty(),
+    candidates.push_back({!sets.sets_containing(mode.element).empty() ||
+                              !sets.thresholds_containing(mode.element).empty(),
                           mode.rate_per_s * sets.impaired_time_s(mode), mode.impairment_type});
   }
   choose_causes_of_later_failures(std::move(candidates), rules);

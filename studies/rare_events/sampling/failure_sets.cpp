@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
 
 namespace nines {
 namespace {
@@ -33,9 +34,11 @@ FailureSets::FailureSets(const System& system, const RareEventSourceList& source
     : impact_indexer_(system),
       modes_by_element_(sources.impairable_element_count()),
       can_destroy_data_(sources.impairable_element_count()),
+      keeps_data_(sources.impairment_type_count()),
       component_count_(sources.component_count()),
       first_maintenance_impairment_type_(sources.maintenance_or_surge_impairment_type(0)),
       sets_by_element_(sources.impairable_element_count()),
+      places_by_element_(sources.impairable_element_count()),
       set_count_by_impact_(impact_indexer_.index_count()),
       priority_by_impact_(impact_indexer_.index_count(), kNonDowntimePriority),
       impact_probabilities_(impact_indexer_.index_count()),
@@ -75,6 +78,7 @@ FailureSets::FailureSets(const System& system, const RareEventSourceList& source
     for (const std::uint32_t m : element_modes) element_rate_per_s += modes_[m].rate_per_s;
     for (const std::uint32_t m : element_modes) {
       ForcibleFailure& mode = modes_[m];
+      keeps_data_[mode.impairment_type] = !matches_filter(mode, ModeFilter::data_destroying);
       mode.share_of_element_failure_rate = mode.rate_per_s / element_rate_per_s;
       if (mode.is_random)
         mode.fallback_pick_probability = 0.5 / random_count + 0.5 * mode.rate_per_s / random_per_s;
@@ -85,6 +89,8 @@ FailureSets::FailureSets(const System& system, const RareEventSourceList& source
 void FailureSets::copy_findings_from(const System& system, const FailureSets& other) {
   single_failure_delays_ = other.single_failure_delays_;
   sets_ = other.sets_;
+  thresholds_ = other.thresholds_;
+  places_by_element_ = other.places_by_element_;
   set_index_by_elements_ = other.set_index_by_elements_;
   single_element_impacts_ = other.single_element_impacts_;
   sets_by_element_ = other.sets_by_element_;
@@ -137,6 +143,7 @@ FailureSets::ModeFilter FailureSets::mode_filter_for_impact(std::size_t impact_i
 }
 
 bool FailureSets::is_superset_of_known_set(std::size_t impact_index, const CutSet& elements) const {
+  if (reaches_threshold(elements, impact_index)) return true;
   return std::any_of(elements.begin(), elements.end(), [&](std::uint32_t element) {
     return single_element_impacts_.contains({impact_index, element}) ||
            std::any_of(sets_by_element_[element].begin(), sets_by_element_[element].end(),
@@ -177,7 +184,9 @@ void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
   DCHECK(std::ranges::adjacent_find(elements, std::greater_equal()) == elements.end(),
          "a failure set is not in ascending order");
   if (elements.size() == 1) single_element_impacts_.emplace(impact_index, elements.front());
-  if (elements.size() < 2 || elements.size() > kMaxSetSize) return;
+  if (elements.size() < 2 || elements.size() > kMaxSetSize ||
+      reaches_threshold(elements, impact_index))
+    return;
   auto entry = set_index_by_elements_.find(elements);
   if (entry != set_index_by_elements_.end() && causes_impact(sets_[entry->second], impact_index))
     return;
@@ -190,7 +199,7 @@ void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
       is_superset_of_known_set(impact_index, elements))
     return;
   if (entry == set_index_by_elements_.end()) {
-    if (sets_.size() == kMaxFailureSets) return;
+    if (sets_.size() >= std::max<std::size_t>(kMaxFailureSets, 4 * component_count_)) return;
     entry =
         set_index_by_elements_.emplace(elements, static_cast<std::uint32_t>(sets_.size())).first;
     for (const std::uint32_t element : elements) sets_by_element_[element].push_back(entry->second);
@@ -198,6 +207,115 @@ void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
   }
   sets_[entry->second].impact_indices.push_back(impact_index);
   ++set_count_by_impact_[impact_index];
+}
+
+std::size_t FailureSets::Threshold::size() const {
+  std::size_t sum = 0;
+  for (const Term& term : terms) sum += term.count;
+  return sum;
+}
+
+double FailureSets::Threshold::combination_count() const {
+  double product = 1.0;
+  for (const Term& term : terms) {
+    for (std::size_t i = 0; i < term.count; ++i)
+      product = product * static_cast<double>(term.pool.size() - i) / static_cast<double>(i + 1);
+  }
+  return product;
+}
+
+bool FailureSets::Threshold::contains(std::uint32_t element) const {
+  return std::ranges::any_of(
+      terms, [&](const Term& t) { return std::ranges::binary_search(t.pool, element); });
+}
+
+double FailureSets::update_probability(Threshold& threshold) const {
+  double log_probability = 0.0;
+  for (Threshold::Term& term : threshold.terms) {
+    double mean = 0.0;
+    double weighted_s = 0.0;
+    for (const std::uint32_t element : term.pool) {
+      for (const std::uint32_t m : modes_by_element_[element]) {
+        if (!matches_filter(modes_[m], threshold.filter)) continue;
+        const double impaired_s = std::min(kYear_s, impaired_time_s(modes_[m]));
+        mean += modes_[m].rate_per_s * impaired_s;
+        weighted_s += modes_[m].rate_per_s * impaired_s * impaired_s;
+      }
+    }
+    term.mean_impaired_count = mean;
+    term.mean_impaired_s = weighted_s / mean;
+    if (mean >= static_cast<double>(term.count)) continue;
+    log_probability -= mean;
+    for (std::size_t i = 0; i < term.count; ++i) {
+      const double share_up = 1.0 - static_cast<double>(i) / static_cast<double>(term.pool.size());
+      log_probability += std::log(mean * share_up / static_cast<double>(i + 1));
+    }
+  }
+  return threshold.probability = std::exp(log_probability);
+}
+
+void FailureSets::add_thresholds(std::vector<Threshold> thresholds) {
+  std::vector<Set> sets;
+  for (Threshold& threshold : thresholds) {
+    if (threshold.combination_count() == 1 && threshold.size() <= kMaxSetSize) {
+      CutSet& elements = sets.emplace_back(Set{{}, threshold.impact_indices}).elements;
+      for (const Threshold::Term& term : threshold.terms) append(elements, term.pool);
+      std::ranges::sort(elements);
+      continue;
+    }
+    for (std::uint32_t t = 0; t < threshold.terms.size(); ++t) {
+      for (const std::uint32_t element : threshold.terms[t].pool)
+        places_by_element_[element].push_back({static_cast<std::uint32_t>(thresholds_.size()), t});
+    }
+    thresholds_.push_back(std::move(threshold));
+  }
+  append(sets, std::exchange(sets_, {}));
+  set_index_by_elements_.clear();
+  std::ranges::fill(sets_by_element_, std::vector<std::uint32_t>());
+  std::ranges::fill(set_count_by_impact_, 0);
+  for (const Set& set : sets) {
+    for (const std::size_t impact_index : set.impact_indices) add(impact_index, set.elements);
+  }
+}
+
+bool FailureSets::reaches_threshold(const CutSet& elements,
+                                    std::optional<std::size_t> impact_index) const {
+  const auto has_enough = [&](const Threshold::Term& term) {
+    return std::cmp_greater_equal(
+        std::ranges::count_if(
+            elements, [&](std::uint32_t e) { return std::ranges::binary_search(term.pool, e); }),
+        term.count);
+  };
+  for (const std::uint32_t element : elements) {
+    for (const Place place : places_by_element_[element]) {
+      const Threshold& threshold = thresholds_[place.threshold];
+      if ((!impact_index || contains(threshold.impact_indices, *impact_index)) &&
+          std::ranges::all_of(threshold.terms, has_enough))
+        return true;
+    }
+  }
+  return false;
+}
+
+/// The impact goes to the oldest of the impairments, which is seldom a short one.
+double FailureSets::expected_impact(Place place, std::uint32_t impairment_type) const {
+  const Threshold& threshold = thresholds_[place.threshold];
+  if (!matches_filter(impairment_type, threshold.filter)) return 0.0;
+  const Threshold::Term& own = threshold.terms[place.term];
+  const double impaired_s =
+      down_times_s_[impairment_type] + up_but_impaired_times_s_[impairment_type];
+  double impact =
+      threshold.importance * threshold.probability * impaired_s / own.mean_impaired_count;
+  for (const Threshold::Term& term : threshold.terms) {
+    const auto others = static_cast<double>(term.count - (&term == &own ? 1 : 0));
+    impact *= std::pow(std::min(1.0, impaired_s / term.mean_impaired_s), std::min(2.0, others));
+  }
+  return impact * static_cast<double>(own.count) / static_cast<double>(threshold.size());
+}
+
+double FailureSets::importance_of(std::size_t impact_index) const {
+  const double probability = impact_probabilities_[impact_index];
+  return priority_by_impact_[impact_index] / (probability > 0 ? probability : 1.0);
 }
 
 double FailureSets::compute_expected_impact(std::uint32_t first_element, double impaired_s,
@@ -223,16 +341,23 @@ void FailureSets::update_importance() {
           failure_set_probability(set, mode_filter_for_impact(impact_index));
     }
   }
+  for (Threshold& threshold : thresholds_) {
+    update_probability(threshold);
+    for (const std::size_t i : threshold.impact_indices)
+      impact_probabilities_[i] += threshold.probability;
+  }
+  for (Threshold& threshold : thresholds_) {
+    threshold.importance = 0.0;
+    for (const std::size_t i : threshold.impact_indices)
+      threshold.importance = std::max(threshold.importance, importance_of(i));
+  }
   for (Set& set : sets_) {
     set.forcing_importance = set.data_loss_importance = 0.0;
     for (const std::size_t impact_index : set.impact_indices) {
       double& importance = mode_filter_for_impact(impact_index) == ModeFilter::all
                                ? set.forcing_importance
                                : set.data_loss_importance;
-      importance = std::max(
-          importance, priority_by_impact_[impact_index] / (impact_probabilities_[impact_index] > 0
-                                                               ? impact_probabilities_[impact_index]
-                                                               : 1.0));
+      importance = std::max(importance, importance_of(impact_index));
       // More failures leave a worse state, so a smaller set that is down must not end the forcing.
       if (impact_index == impact_indexer_.lasting_state_index())
         importance *= 0.5 * static_cast<double>(set.elements.size());
@@ -247,6 +372,10 @@ void FailureSets::update_importance() {
   for (const ForcibleFailure& mode : modes_) {
     expected_impact_by_impairment_type_[mode.impairment_type] =
         compute_expected_impact(mode.element, impaired_time_s(mode), ModeFilter::all);
+    for (const Place place : places_by_element_[mode.element]) {
+      expected_impact_by_impairment_type_[mode.impairment_type] +=
+          expected_impact(place, mode.impairment_type);
+    }
     if (matches_filter(mode, ModeFilter::data_destroying)) {
       expected_impact_by_impairment_type_[mode.impairment_type] +=
           compute_expected_impact(mode.element, impaired_time_s(mode), ModeFilter::data_destroying);

@@ -29,7 +29,7 @@ struct ForcibleFailure {
 /// forcing, so poor ones cost CPU time but cause no bias.
 class FailureSets {
  public:
-  static constexpr std::size_t kMaxSetSize = 8;  ///< larger failure sets are ignored
+  static constexpr std::size_t kMaxSetSize = 8;  ///< only a threshold can be larger
   FailureSets(const System& system, const RareEventSourceList& sources);
 
   /// Takes over the sets, priorities and measured times of `other`, which belongs to a system with
@@ -59,7 +59,7 @@ class FailureSets {
   };
   const std::vector<Set>& all() const { return sets_; }
   bool is_known_set(const CutSet& elements) const {
-    return set_index_by_elements_.contains(elements);
+    return set_index_by_elements_.contains(elements) || reaches_threshold(elements);
   }
   /// Returns whether `elements`, or a subset of them, is known to cause this kind of impact.
   bool is_superset_of_known_set(std::size_t impact_index, const CutSet& elements) const;
@@ -73,6 +73,40 @@ class FailureSets {
   }
 
   enum class ModeFilter : std::uint8_t { all, data_destroying };
+  ModeFilter mode_filter_for_impact(std::size_t impact_index) const;
+
+  /// Stands for many sets: any `count` elements of each of its pools. See thresholds.hpp.
+  struct Threshold {
+    struct Term {
+      CutSet pool;  ///< in ascending order
+      std::size_t count = 0;
+      double mean_impaired_count = 0.0;
+      double mean_impaired_s = 0.0;  ///< of the impairments that a random instant finds
+      bool operator==(const Term&) const = default;
+    };
+    std::vector<Term> terms = {};
+    std::vector<std::size_t> impact_indices = {};
+    ModeFilter filter{};
+    double probability = 0.0;
+    double importance = 0.0;  ///< like `Set::forcing_importance`
+
+    std::size_t size() const;
+    double combination_count() const;
+    bool contains(std::uint32_t element) const;
+  };
+  struct Place {
+    std::uint32_t threshold, term;
+  };
+  /// Replaces the sets that they stand for. A threshold with one combination becomes a set.
+  void add_thresholds(std::vector<Threshold> thresholds);
+  const std::vector<Threshold>& thresholds() const { return thresholds_; }
+  const std::vector<Place>& thresholds_containing(std::uint32_t element) const {
+    return places_by_element_[element];
+  }
+  /// Sets and returns the approximate share of the time in which `threshold` is reached.
+  double update_probability(Threshold& threshold) const;
+  double expected_impact(Place place, std::uint32_t impairment_type) const;
+
   /// Returns the approximate share of the time in which all elements of `set` are impaired.
   double failure_set_probability(const Set& set, ModeFilter filter = ModeFilter::all) const;
   /// Returns the mean time for which one failure leaves its element impaired.
@@ -85,6 +119,9 @@ class FailureSets {
   /// Returns whether `mode` passes `filter`. If its element never destroys data, every mode passes.
   bool matches_filter(const ForcibleFailure& mode, ModeFilter filter) const {
     return filter == ModeFilter::all || mode.destroys_data || can_destroy_data_[mode.element] == 0;
+  }
+  bool matches_filter(std::uint32_t impairment_type, ModeFilter filter) const {
+    return filter == ModeFilter::all || keeps_data_[impairment_type] == 0;
   }
   /// Returns the indices in `all()` of the sets that contain `element`.
   const std::vector<std::uint32_t>& sets_containing(std::uint32_t element) const {
@@ -122,7 +159,9 @@ class FailureSets {
   }
 
  private:
-  ModeFilter mode_filter_for_impact(std::size_t impact_index) const;
+  bool reaches_threshold(const CutSet& elements,
+                         std::optional<std::size_t> impact_index = {}) const;
+  double importance_of(std::size_t impact_index) const;
   void add_mode(ForcibleFailure mode);
   double compute_expected_impact(std::uint32_t first_element, double impaired_s,
                                  ModeFilter filter) const;
@@ -132,6 +171,7 @@ class FailureSets {
   std::vector<ForcibleFailure> modes_;
   std::vector<std::vector<std::uint32_t>> modes_by_element_;
   std::vector<std::uint8_t> can_destroy_data_;
+  std::vector<std::uint8_t> keeps_data_;  ///< by impairment type
   std::uint32_t component_count_;
   std::uint32_t first_maintenance_impairment_type_;
   std::vector<Set> sets_;
@@ -139,6 +179,8 @@ class FailureSets {
   /// Pairs of an impact index and an element whose failure alone causes that impact.
   std::set<std::pair<std::size_t, std::uint32_t>> single_element_impacts_;
   std::vector<std::vector<std::uint32_t>> sets_by_element_;
+  std::vector<Threshold> thresholds_;
+  std::vector<std::vector<Place>> places_by_element_;
   // Indexed by `ImpactIndexer`: each service's downtime and failed requests, each group's losses.
   std::vector<std::size_t> set_count_by_impact_;
   std::vector<double> priority_by_impact_;

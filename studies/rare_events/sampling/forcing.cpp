@@ -56,7 +56,7 @@ FailureForcer::FailureForcer(const Model& model, const RareEventSourceList& sour
       impaired_elements_(attribution.impaired_elements()),
       candidates_(model, sets, branch),
       biased_draws_(model, sources, sets, branch, attribution),
-      destroys_data_by_impairment_type_(sources.impairment_type_count(), 1),
+      thresholds_(model, sets, branch, attribution, biased_draws_),
       max_set_size_by_element_(sources.impairable_element_count(), 1),
       forecast_by_element_(sources.impairable_element_count()) {
   for (const FailureSets::Set& set : sets.all()) {
@@ -65,9 +65,10 @@ FailureForcer::FailureForcer(const Model& model, const RareEventSourceList& sour
           std::max(max_set_size_by_element_[element], set.elements.size());
     }
   }
-  for (const ForcibleFailure& mode : sets.modes()) {
-    destroys_data_by_impairment_type_[mode.impairment_type] =
-        sets.matches_filter(mode, FailureSets::ModeFilter::data_destroying);
+  if (!sets.thresholds().empty()) {
+    attribution.on_impairment = [this](std::uint32_t element) {
+      thresholds_.on_impairment(element);
+    };
   }
   branch.set_draw_hook(&biased_draws_);
 }
@@ -106,22 +107,46 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
     if (element.cause_time == branch_cause_time_)
       forcing_steps_left_ = std::max(forcing_steps_left_, max_set_size_by_element_[element.id] + 2);
   }
-  force_failures_to_deplete_spares();
-  rescan_sets_and_force_failure(0.0);
+  forcing_window_end_s_ = kNever;
+  const bool forces_sets = !try_forcing_threshold();
+  if (forces_sets) {
+    force_failures_to_deplete_spares();
+    rescan_sets_and_force_failure(0.0);
+  }
   while (attribution_.may_count_more_impact() && !cancelled.load(std::memory_order_relaxed)) {
     if (branch_simulator_.process_next_instant(std::min(forcing_window_end_s_, branch_end_s_))) {
       biased_draws_.apply_likelihood_ratio();
       attribution_.end_instant(branch_simulator_.snapshot());
       report_new_excursion();
-      force_again_if_needed();
+      if (forces_sets) force_again_if_needed();
       // The forcing window was a guess and proved too short.
     } else if (forcing_window_end_s_ < branch_end_s_) {
       branch_simulator_.advance(forcing_window_end_s_);
       rescan_sets_and_force_failure(0.0);
     } else {
-      return attribution_.end_run(branch_end_s_);
+      attribution_.end_run(branch_end_s_);
+      break;
     }
   }
+  thresholds_.end_branch();
+}
+
+bool FailureForcer::try_forcing_threshold() {
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (element.cause_time != branch_cause_time_ ||
+        failure_sets_.thresholds_containing(element.id).empty())
+      continue;
+    const std::optional<double> known_s = known_remaining_impairment_s(element);
+    const DistributionId restart = model_.components[element.id].restart_time;
+    const double rest_s =
+        failure_sets_.up_but_impaired_time_s(element.impairment_type) +
+        (known_s ? 0.0 : failure_sets_.down_time_s(element.impairment_type)) +
+        (restart == kNone<DistributionId> ? 0.0 : model_.distribution(restart).mean());
+    return thresholds_.begin_branch({element, known_s.value_or(0.0), rest_s,
+                                     branch_end_s_ - branch_simulator_.current_state().now_s},
+                                    ~next_seed());
+  }
+  return false;
 }
 
 double FailureForcer::time_until_fire_s(std::size_t event) const {
@@ -354,7 +379,8 @@ void FailureForcer::scan_failure_sets(std::optional<std::uint32_t> required_elem
     forecast_by_element_[element.id] = {
         std::min(known_s ? *known_s : guessed_remaining_impairment_s(element),
                  branch_end_s_ - now_s),
-        destroys_data_by_impairment_type_[element.impairment_type] != 0};
+        failure_sets_.matches_filter(element.impairment_type,
+                                     FailureSets::ModeFilter::data_destroying)};
     if (element.cause_time > branch_cause_time_) continue;
     cause_remaining_impairment_s_ =
         std::max(cause_remaining_impairment_s_, forecast_by_element_[element.id].remaining_s);

@@ -8,6 +8,7 @@
 
 #include "studies/rare_events/sampling/forcing_candidates.hpp"
 #include "studies/rare_events/sampling/rare_draws.hpp"
+#include "studies/rare_events/sampling/thresholds.hpp"
 
 namespace nines {
 
@@ -27,7 +28,9 @@ class FailureForcer {
   /// that draw falls within the aftermath (episode) of an earlier rare draw.
   void run_from_rare_draw(const RareDraw& draw, double end_s, const std::atomic<bool>& cancelled);
   /// Returns the number of elements and modes examined so far, which is used to estimate CPU time.
-  std::uint64_t scanned_element_count() const { return scanned_element_count_; }
+  std::uint64_t scanned_element_count() const {
+    return scanned_element_count_ + thresholds_.step_count();
+  }
   bool has_begun_excursion() const { return has_reported_excursion_; }
 
  private:
@@ -45,6 +48,7 @@ class FailureForcer {
     std::vector<double> expected_impact_by_element;
   };
   void run_branch(std::uint64_t seed, double end_s, const std::atomic<bool>& cancelled);
+  bool try_forcing_threshold();
   void force_again_if_needed();
   void rescan_sets_and_force_failure(double min_unforced_probability);
   void scan_failure_sets(std::optional<std::uint32_t> required_element);
@@ -81,8 +85,7 @@ class FailureForcer {
   const ImpairedElements& impaired_elements_;
   ForcingCandidates candidates_;
   ImportanceSamplingDrawHook biased_draws_;
-  /// Nonzero if the impairment counts towards a loss of all data.
-  std::vector<std::uint8_t> destroys_data_by_impairment_type_;
+  ThresholdForcer thresholds_;
   /// Size of the largest failure set that contains each element.
   std::vector<std::size_t> max_set_size_by_element_;
   std::uint64_t scanned_element_count_ = 0;

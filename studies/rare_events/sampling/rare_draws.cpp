@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/random/conditional.hpp"
 #include "studies/rare_events/sampling/forcing_candidates.hpp"
 
@@ -94,24 +93,27 @@ void RareDrawSampler::begin_run(const Simulator& trunk, std::uint64_t seed, doub
   for (ScheduledDisruption& scheduled : scheduled_disruptions_)
     scheduled.planned_disruption_s = kNever;
   planned_arrivals_.clear();
-  const double from_s = trunk.current_state().now_s;
-  for (const std::uint32_t source : rare_arrival_sources_) {
-    const std::uint64_t source_seed = hash_mix(seed, random_stream_by_source_[source]);
-    const double mean =
-        mean_branch_count_by_source_[source] * static_cast<double>(forcing_rate_boost_factor_);
-    const auto count = static_cast<std::uint64_t>(mean + to_uniform(source_seed));
-    const std::uint64_t first_kept = hash_mix(source_seed) % forcing_rate_boost_factor_;
-    for (std::uint64_t i = 0; i < count; ++i) {  // stratified sampling: one time per equal slice
-      const double run_fraction = (static_cast<double>(i) + to_uniform(hash_mix(source_seed, i))) /
-                                  static_cast<double>(count);
-      planned_arrivals_.push_back(
-          {.draw = {source, std::lerp(from_s, end_s, run_fraction), (end_s - from_s) / mean,
-                    hash_mix(hash_mix(source_seed, i)), random_sources_[source].event},
-           .is_kept_without_boost = i % forcing_rate_boost_factor_ == first_kept});
-    }
-  }
-  sort_stably(planned_arrivals_, std::greater<>(),
-              [](const PlannedForcedArrival& p) { return p.draw.t_s; });
+  run_start_s_ = trunk.current_state().now_s;
+  for (const std::uint32_t source : rare_arrival_sources_) plan_arrival(source, 0);
+}
+
+/// Stratified sampling: the source gets one time in each equal slice of the run.
+void RareDrawSampler::plan_arrival(std::uint32_t source, std::uint64_t slice) {
+  const std::uint64_t seed = hash_mix(run_seed_, random_stream_by_source_[source]);
+  const double mean =
+      mean_branch_count_by_source_[source] * static_cast<double>(forcing_rate_boost_factor_);
+  const auto count = static_cast<std::uint64_t>(mean + to_uniform(seed));
+  if (slice >= count) return;
+  const double run_fraction =
+      (static_cast<double>(slice) + to_uniform(hash_mix(seed, slice))) / static_cast<double>(count);
+  planned_arrivals_.push_back(
+      {.draw = {source, std::lerp(run_start_s_, run_end_s_, run_fraction),
+                (run_end_s_ - run_start_s_) / mean, hash_mix(hash_mix(seed, slice)),
+                random_sources_[source].event},
+       .is_kept_without_boost =
+           slice % forcing_rate_boost_factor_ == hash_mix(seed) % forcing_rate_boost_factor_,
+       .slice = slice});
+  std::push_heap(planned_arrivals_.begin(), planned_arrivals_.end());
 }
 
 void RareDrawSampler::plan_pre_disruption_failures(const State& state,
@@ -137,9 +139,9 @@ void RareDrawSampler::plan_pre_disruption_failures(const State& state,
     const double t_s = disruption_s - window_s * to_uniform(hash_mix(seed, 2));
     if (t_s <= state.now_s || t_s >= run_end_s_) continue;
     const double weight = window_s / probability / mean_branch_count_by_source_[scheduled.source];
-    const auto is_later = [&](const PlannedForcedArrival& other) { return other.draw.t_s > t_s; };
-    planned_arrivals_.insert(std::ranges::partition_point(planned_arrivals_, is_later),
-                             {{scheduled.source, t_s, weight, seed, arrival.event}, disruption_s});
+    planned_arrivals_.push_back(
+        {{scheduled.source, t_s, weight, seed, arrival.event}, disruption_s});
+    std::push_heap(planned_arrivals_.begin(), planned_arrivals_.end());
   }
 }
 
@@ -170,9 +172,12 @@ const std::vector<RareDraw>& RareDrawSampler::collect_due_draws(
   const double next_s = trunk.next_event_time_s();
   for (ScheduledDisruption& scheduled : scheduled_disruptions_)
     plan_pre_disruption_failures(trunk.current_state(), scheduled);
-  for (; !planned_arrivals_.empty() && planned_arrivals_.back().draw.t_s < next_s;
-       planned_arrivals_.pop_back()) {
-    add_if_due(planned_arrivals_.back(), trunk.current_state(), episodes);
+  while (!planned_arrivals_.empty() && planned_arrivals_.front().draw.t_s < next_s) {
+    std::pop_heap(planned_arrivals_.begin(), planned_arrivals_.end());
+    const PlannedForcedArrival planned = planned_arrivals_.back();
+    planned_arrivals_.pop_back();
+    add_if_due(planned, trunk.current_state(), episodes);
+    if (planned.slice) plan_arrival(planned.draw.random_source, *planned.slice + 1);
   }
   if (lookahead_simulator_) {
     CHECK(lookahead_simulator_->next_event_time_s() == next_s,

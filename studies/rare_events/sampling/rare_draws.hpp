@@ -52,6 +52,8 @@ class RareDrawSampler final : private DrawHook {
     double disruption_s = 0.0;
     /// false: forced only while a long impairment boosts the forcing rate.
     bool is_kept_without_boost = true;
+    std::optional<std::uint64_t> slice = {};  ///< of the run, for a rare arrival
+    bool operator<(const PlannedForcedArrival& other) const { return draw.t_s > other.draw.t_s; }
   };
   /// A scheduled disruption, such as maintenance, and the failures that may come shortly before it.
   struct ScheduledDisruption {
@@ -63,6 +65,7 @@ class RareDrawSampler final : private DrawHook {
   };
   void add_scheduled_disruption(std::uint32_t source);
   std::uint64_t randomly_rounded_branch_count(std::uint32_t source, std::uint64_t seed) const;
+  void plan_arrival(std::uint32_t source, std::uint64_t slice);
   void plan_pre_disruption_failures(const State& state, ScheduledDisruption& scheduled);
   void add_if_due(const PlannedForcedArrival& planned, const State& state,
                   const RareDrawAftermathTracker& episodes);
@@ -88,7 +91,9 @@ class RareDrawSampler final : private DrawHook {
   std::uint32_t draws_in_instant_ = 0;  ///< random draws of `lookahead_simulator_` so far
   std::uint64_t run_seed_ = 0;
   double run_end_s_ = 0.0;
-  std::vector<PlannedForcedArrival> planned_arrivals_;  ///< sorted by time, latest first
+  double run_start_s_ = 0.0;
+  /// A heap with only the next arrival of each source, because most excursions end long before it.
+  std::vector<PlannedForcedArrival> planned_arrivals_;
   std::vector<RareDraw> due_draws_;
 };
 

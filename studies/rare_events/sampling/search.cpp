@@ -15,6 +15,12 @@ constexpr std::uint32_t kFirstSearchRunNumber = 0xD0000000U;
 // CPU time of a search round that finds almost nothing.
 constexpr double kMinRoundCpuBudget_us = 1.5e3;
 constexpr double kMaxRoundCpuBudget_us = 2e4;
+constexpr double kMaxMeasuredRoundCpu_us = 5e4;
+// No further search begins once finding cut sets has taken this long.
+constexpr std::uint64_t kCutSetCpuBudget_ns = 200'000'000;
+// The CPU time of an event includes that for a few impaired elements.
+constexpr double kFewImpairedElements = 30.0;
+constexpr double kCpuPerImpairedElement_us = 0.03;
 constexpr std::size_t kMinSetHitsToContinue = 5;
 constexpr std::size_t kTargetOutagesPerRound = 300;
 constexpr std::size_t kTargetLossesPerRound = 30;
@@ -24,6 +30,7 @@ constexpr std::size_t kTargetHitsPerSet = 4;
 constexpr double kFailureRateFactorPerRound = 3.0;
 // Limit on the orders of failures that are tested for data loss.
 constexpr std::size_t kMaxFailurePermutations = 2'000;
+constexpr std::size_t kMaxDataLossSearches = 12;
 constexpr int kMaxSearchRounds = 14;
 constexpr std::uint64_t kMaxSearches = 5;
 // The search stops once new sets cause at most this share of each service's downtime.
@@ -115,9 +122,12 @@ class FailureSetSearch {
     ImpactAttribution attribution(ledger_);
     attribution.count_only_losses();
     Simulator simulator(*system_.model, {seed}, {&attribution});
+    // `search_each_part` finds the sets of the others with far fewer trials.
+    searches.resize(std::min(searches.size(), kMaxDataLossSearches));
     for (DataLossSearch& search : searches) destroy_data(search, seed, simulator, attribution);
   }
 
+  bool has_cpu_budget_left() const { return ledger_.cut_set_cpu_ns() < kCutSetCpuBudget_ns; }
   std::size_t total_set_hits(std::size_t impact_index) const {
     return total_set_hits_[impact_index];
   }
@@ -177,8 +187,10 @@ class FailureSetSearch {
     if (is_search_done_by_impact_[impact_index] ||
         impact_index >= impact_indexer.data_loss_index(0))
       return false;
-    if (impact_index < impact_indexer.lost_writes_index(0))
-      return impact_indexer.is_downtime(impact_index);
+    if (impact_index < impact_indexer.lost_writes_index(0)) {
+      return impact_indexer.is_downtime(impact_index) &&
+             representative_of(impact_index, system_.services) == impact_index;
+    }
     const CompiledGroup& group = system_.groups[impact_index - impact_indexer.lost_writes_index(0)];
     return group.replication_measures && group.replication_measures->has_workload();
   }
@@ -207,6 +219,7 @@ class FailureSetSearch {
     const double new_state_cost_factor =
         system_.model->signal_functions.empty() ? 0.0 : std::max(2.0, 4.0 * event_us);
     double spent_us = 0.0;
+    const std::uint64_t cut_set_ns = ledger_.cut_set_cpu_ns();
     double next_check_us = ledger_.is_recording_single_failure_delays ? 4.0 * kMinRoundCpuBudget_us
                                                                       : kMinRoundCpuBudget_us;
     double impaired_sum = 0.0;
@@ -221,6 +234,11 @@ class FailureSetSearch {
       impaired_sum += impaired_count;
       ++steps;
       spent_us += event_us * (1.0 + new_state_cost_factor * std::max(0.0, impaired_count - 1.0));
+      spent_us += kCpuPerImpairedElement_us * std::max(0.0, impaired_count - kFewImpairedElements);
+      // One instant can hold thousands of events, as when a host with many guests fails.
+      const double measured_us = event_us * static_cast<double>(simulator.event_count()) +
+                                 1e-3 * static_cast<double>(ledger_.cut_set_cpu_ns() - cut_set_ns);
+      if (measured_us > kMaxMeasuredRoundCpu_us) break;
       if (spent_us < next_check_us) continue;
       if (spent_us >= kMaxRoundCpuBudget_us || !should_extend_round()) break;
       next_check_us += kMinRoundCpuBudget_us;
@@ -292,7 +310,7 @@ std::vector<double> search_for_failure_sets(const System& system,
   FailureSetSearch search(system, sources, cancelled, sets);
   if (!system.model->reactions.empty()) search.learn_single_failure_delays(seed);
   search.find_data_loss_sets(seed);
-  for (std::uint64_t i = 0; i < kMaxSearches; ++i) {
+  for (std::uint64_t i = 0; i == 0 || (i < kMaxSearches && search.has_cpu_budget_left()); ++i) {
     const std::size_t known_count = sets.all().size();
     search.search(seed + i);
     for (std::size_t s = 0; s < undiscovered_share.size(); ++s)

@@ -144,8 +144,8 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
     {"rare_causes_may_be_missing",
      "Present if a confidence interval of this design may be too narrow"},
     {"reason",
-     "Reason for the warning: undersampled, not_sampled, disagreement, cut_short, not_checked or "
-     "check_skipped"},
+     "Reason for the warning: undersampled, not_sampled, disagreement, cut_short, not_checked, "
+     "check_skipped or not_estimated"},
     {"residual", "Numerical residual of the solution, in probability of the down states"},
     {"risk_achievement",
      "Risk achievement worth: factor by which unavailability rises if the component is always "

@@ -42,6 +42,7 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
   }
   std::vector<SamplingWarning> service_warnings;
   bool may_miss_outages = false;
+  std::string not_estimated;
   for (const ServiceEstimates* const s : context.top_level_services) {
     if (has_only_minor_downtime_warnings(context, *s)) continue;
     append(service_warnings, s->warnings);
@@ -49,6 +50,12 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
   }
   partition_stably(service_warnings, [](const SamplingWarning& warning) {
     return warning.reason != SamplingWarning::Reason::check_skipped;  // it names no cause
+  });
+  std::erase_if(service_warnings, [&](const SamplingWarning& warning) {
+    if (warning.reason != SamplingWarning::Reason::not_estimated) return false;
+    not_estimated = sampling_warning_text(i18n, warning);
+    may_miss_outages = false;  // it says so already
+    return true;
   });
   if (!service_warnings.empty()) {
     parts.push_back(sampling_warning_text(i18n, service_warnings.front()));
@@ -62,6 +69,7 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
     add_unique(parts, sampling_warning_text(i18n, sampling_warnings_of(group).front()));
     break;
   }
+  if (!not_estimated.empty()) parts.push_back(not_estimated);
   return join(parts, "; ");
 }
 
@@ -361,7 +369,7 @@ SummaryLines input_quality_lines(const SummaryContext& context) {
   if (context.report.input_uncertainty == nullptr) {
     return {{label,
              i18n("{0}; {2} not sampled (add --input-uncertainty 60)", sources, range_count,
-                  format_count(range_count, "range")),
+                  format_count(static_cast<std::size_t>(range_count), "range")),
              SummaryTone::warning}};
   }
   SummaryLines lines;
@@ -399,6 +407,10 @@ std::string sampling_warning_text(const Localiser& i18n, const SamplingWarning& 
   }
   if (warning.reason == SamplingWarning::Reason::check_skipped)
     return i18n("rare causes were not checked, and may be missing; a default run samples them");
+  if (warning.reason == SamplingWarning::Reason::not_estimated) {
+    return i18n(
+        "rare causes are not estimated, as that would take minutes; --precision 10% samples them");
+  }
   if (warning.reason == SamplingWarning::Reason::not_checked) {
     return i18n("the check for rare causes was too slow; {} may be missing from the {}", cause,
                 measure_name);

@@ -26,6 +26,67 @@ services: {site: {from: users, through: [web, data], workload: {reads: 1000/s}}}
   EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 181 * 60.0 / 100, 10.0);
 }
 
+/// Returns the downtime per year of a service that needs `pool`, which is a group of `servers`.
+Estimate pool_downtime_s(const std::string& servers, const std::string& pool_keys,
+                         const std::string& domains = "") {
+  return simulate_by_default(fmt::format(R"(nines: 1
+components: {{users: {{kind: client}}, {}}}
+groups: {{pool: {{policy: active_active, members: s-*, detection: perfect{}}}}}
+services: {{site: {{from: users, through: pool}}}}
+{}
+)",
+                                         servers, pool_keys, domains))
+      .estimates.services[0]
+      .downtime_per_year_s;
+}
+
+void expect_precise(const Estimate& e, double exact) {
+  expect_agrees(e, exact, "downtime");
+  EXPECT_LT(relative_half_width(e), 0.3);
+}
+
+// The exact values are binomial sums, averaged over a first year.
+TEST(LargePool, IsDownOnceAnySevenOfTwoHundredAre) {
+  expect_precise(pool_downtime_s("'s-[1..200]': {kind: node, failures: {crash: {mttf: 30d, mttr: "
+                                 "5min}, hardware: {mttf: 3y, mttr: 3d}}}",
+                                 ", min_healthy: 194"),
+                 66.0);
+}
+
+TEST(LargePool, IsDownOnceAZoneAndSixOtherServersAre) {
+  expect_precise(
+      pool_downtime_s(
+          "'s-[1..90]': {kind: node, domain: {spread: z-*}, failures: {f: {mttf: 1y, mttr: 5d}}}",
+          ", min_healthy: 55", "domains: {'z-[1..3]': {failures: {f: {mttf: 10y, mttr: 2h}}}}"),
+      0.3906);
+}
+
+TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {
+  expect_precise(
+      pool_downtime_s(
+          "'s-[1..2]': {kind: node, domain: {spread: room-*}, restart: 6h, failures: {}}", "",
+          "domains: {'room-[1..2]': {failures: {power: {mttf: 10y, mttr: 1min}}}}"),
+      std::pow(361 * 60.0 / 10, 2) / kYear_s);
+}
+
+TEST(EqualServices, ShareTheirFiguresButNotTheirCausesNorWithAnOddOne) {
+  std::string components, groups, services;
+  for (int i = 0; i < 125; ++i) {
+    components +=
+        fmt::format("  t{}-[1..2]: {{kind: node, failures: {{f: {{mttf: 3y, mttr: {}h}}}}}}\n", i,
+                    i == 1 ? 8 : 4);
+    groups += fmt::format("  t{0}: {{policy: active_active, members: t{0}-*}}\n", i);
+    services += fmt::format("  s{0}: {{from: users, through: t{0}}}\n", i);
+  }
+  const auto all = simulate_by_default("nines: 1\ncomponents:\n  users: {kind: client}\n" +
+                                       components + "groups:\n" + groups + "services:\n" + services)
+                       .estimates.services;
+  expect_precise(all[0].downtime_per_year_s, 0.73);
+  expect_precise(all[1].downtime_per_year_s, 4 * 0.73);
+  EXPECT_EQ(all[124].downtime_per_year_s.value, all[0].downtime_per_year_s.value);
+  EXPECT_EQ(all[124].downtime_by_cut_set.at(0).causes.at(0).subject, "t124-1");
+}
+
 TEST(LargeModel, EstimatesAMinorCauseThatNoRunSees) {
   const ChainOfTiers chain{.gateway_failures_per_year = 1e-4, .gateway_repair_s = 24 * kHour_s};
   const CampaignResult result = simulate_by_default(chain.yaml());
