@@ -118,7 +118,7 @@ void choose_causes_of_later_failures(std::vector<BlameCandidate> candidates,
     return std::pair(a.is_in_failure_set, a.impaired_time_share);
   });
   double blame_budget = kMaxTotalBlamedTimeShare;
-  // The more failure modes there are, the less often a branch forces the one that matters.
+  // Later failures are picked from all modes, so a large model samples each of them poorly.
   constexpr double kFewCandidates = 100.0;
   blame_budget *=
       std::pow(std::min(1.0, kFewCandidates / static_cast<double>(candidates.size())), 2);

@@ -297,7 +297,7 @@ bool FailureSets::reaches_threshold(const CutSet& elements,
   return false;
 }
 
-/// The impact goes to the oldest of the impairments, which is seldom a short one.
+/// Impact is attributed to the earliest failure, so modes with short repairs get little of it.
 double FailureSets::expected_impact(Place place, std::uint32_t impairment_type) const {
   const Threshold& threshold = thresholds_[place.threshold];
   if (!matches_filter(impairment_type, threshold.filter)) return 0.0;
