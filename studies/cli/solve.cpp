@@ -87,10 +87,10 @@ int execute_solve(const SolveOptions& options) {
   if (options.max_states > 0) {
     request.max_states = options.max_states;
   } else {
-    // The mean of each continuous quantity, such as a lag, costs a quarter as much as the rest.
+    // The mean of each continuous quantity, such as a lag, costs half as much as the rest.
     constexpr std::size_t kMaxFluidsOfModule = 12;
     request.max_expected_states =
-        4 * request.max_states / (4 + std::min(kMaxFluidsOfModule, system.model->fluids.size()));
+        request.max_states / (2 + std::min(kMaxFluidsOfModule, system.model->fluids.size()));
   }
   try {
     StatusLine status(options.output);

@@ -21,10 +21,12 @@ ExploreOptions make_explore_options(const ExactSolverOptions& request,
   options.interchangeable_sets = request.interchangeable_sets;
   options.interrupted = request.interrupted;
   options.on_progress = [&request, progress_suffix](std::size_t found, std::size_t explored) {
-    // The search is breadth-first, so the states found lead to about as many each as those
-    // explored.
+    // The search is breadth-first, and its growth slows gradually. For independent components,
+    // three more levels at the present growth give at most twice the final number of states.
+    const double growth = static_cast<double>(found) / static_cast<double>(explored);
     if (request.max_expected_states && explored > 0 &&
-        found * found / explored > *request.max_expected_states)
+        0.5 * static_cast<double>(found) * std::pow(growth, 3) >
+            static_cast<double>(*request.max_expected_states))
       throw TooManyStates(*request.max_expected_states);
     if (!request.on_progress) return;
     request.on_progress(
