@@ -51,14 +51,19 @@ void warn_of_unchecked_causes(const SimulatedDesign& design, SamplingWarning::Re
 }
 
 void mark_rare_causes_as_not_estimated(Estimates& estimates) {
+  SamplingWarning warning{
+      .causes = {Cause{.detail = "rare causes"}},
+      .mean_time_between_occurrences_s =
+          estimates.services.front().plain_runs * estimates.rate_basis.run_length_years * kYear_s,
+      .reason = SamplingWarning::Reason::not_estimated};
   for (ServiceEstimates& service : estimates.services) {
-    if (service.parent_service_index) continue;
-    service.warnings.insert(
-        service.warnings.begin(),
-        {.causes = {Cause{.detail = "rare causes"}},
-         .mean_time_between_occurrences_s =
-             service.plain_runs * estimates.rate_basis.run_length_years * kYear_s,
-         .reason = SamplingWarning::Reason::not_estimated});
+    if (!service.parent_service_index) service.warnings.insert(service.warnings.begin(), warning);
+  }
+  for (GroupEstimates& group : estimates.groups) {
+    auto& losses = group.losses;
+    if (!losses || !(losses->has_write_rate || losses->can_lose_all_data)) continue;
+    warning.measure_key = losses->has_write_rate ? "lost_writes_per_year" : "data_losses_per_year";
+    losses->warnings.push_back(warning);
   }
   for (ObjectiveEstimate& objective : estimates.objectives) {
     objective.has_too_few_runs |=

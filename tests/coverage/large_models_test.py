@@ -166,6 +166,24 @@ def arrays(model, luck, size):
 DESIGNS = (threshold, ageing, odd_member, shared_domains, restarts, services, arrays)
 
 
+def old_pair(model, _luck, size):
+    server = OldServer(9, 12)
+    model.add_pool(size, size, Server(720, 0.08).keys)
+    model.add_pool(2, 2, server.keys)
+    return mean_over_year(lambda t: server.down(t) ** 2)
+
+
+def one_thin_tier(model, _luck, size):
+    """The many small causes must not drop out beside the large one."""
+    server, tiers = Server(3 * YEAR_H, 8), size // 3
+    for members in [2] + [3] * (tiers - 1):
+        model.add_pool(members, members, server.keys)
+    return mean_over_year(lambda t: server.down(t) ** 2 + any_of(tiers - 1, server.down(t) ** 3))
+
+
+HARD_CASES = ((old_pair, 100), (one_thin_tier, 3000), (arrays, 600))
+
+
 def simulate(program, text, *options):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(text)
@@ -205,6 +223,8 @@ def main():
         size = round(50 * (100 if is_long else 5) ** random.Random(f"size {seed}").random())
         return judge(sys.argv[1], DESIGNS[seed % len(DESIGNS)], size, seed)
 
+    for design, size in HARD_CASES if is_long else ():
+        assert not judge(sys.argv[1], design, size, 1)[2]
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         covered, precise, wrong = map(statistics.mean, zip(*pool.map(judge_case, seeds)))
     print(f"{covered:.1%} cover, {precise:.1%} are within 30 %, {wrong:.1%} miss widely")

@@ -272,14 +272,18 @@ void allow_for_unknown_cut_sets(const System& system, const DowntimeOrLossMetric
                                 Estimates& estimates) {
   constexpr double kFewModes = 40.0;
   constexpr double kMaxFactor = 15.0;
-  if (metric.kind != DowntimeOrLossMetric::Kind::downtime) return;
+  if (!metric.is_service_metric()) return;
   const ServiceEstimates& service = estimates.services[metric.service_or_group_index];
   const double factor = std::min(
       kMaxFactor, (static_cast<double>(system.model->failure_modes.size()) - kFewModes) / 3);
   const double share = service.unforeseen_cut_set_downtime_share.value;
-  const Estimate e = service.unavailability;
+  const Estimate e = metric.estimate_in(estimates);
+  const double while_down =
+      service.unavailability.value * (metric.kind == DowntimeOrLossMetric::Kind::downtime
+                                          ? 1.0
+                                          : metric.requests_or_writes_per_s * kYear_s);
   if (factor <= 0 || !has_unforeseen_cut_sets(service) || service.parent_service_index) return;
-  metric.widen_interval(estimates, e.low, e.high + factor * share * e.value);
+  metric.widen_interval(estimates, e.low, e.high + factor * share * while_down);
   metric.add_warning(estimates, {{Cause{.detail = "unlisted cut sets"}},
                                  kYear_s / (share * service.outages_per_year.value),
                                  share,

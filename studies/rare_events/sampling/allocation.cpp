@@ -33,6 +33,7 @@ constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
 // The lower target per class, used if the full one would exceed `kCoverageCpuBudget_us`.
 constexpr double kMinCoverageBranchesPerSimilarityClass = 30.0;
 constexpr double kMinCoverageBranchesPerSource = 3.0;
+constexpr double kMaxCoverageBranchesPerFailureClass = 3000.0;
 constexpr double kCoverageCpuBudget_us = 1e5;
 constexpr double kMaxCpuBesideCoverage_us = 1.5e6;
 // A stock of spares is covered by branches at this many of its orders.
@@ -336,11 +337,10 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
                  kCoverageBranchesPerSimilarityClass);
   const auto branches_per_source = [&](const std::vector<std::uint32_t>& group) {
     const auto size = static_cast<double>(group.size());
-    // Each rare failure must be forced, but a large class of other sources is only sampled.
-    const double least =
-        is_arrival_stratum(group.front())
-            ? kMinCoverageBranchesPerSource
-            : std::min(kMinCoverageBranchesPerSource, kCoverageBranchesPerSimilarityClass / size);
+    // A large class is only sampled. A single point of failure is a class of its own.
+    const double most = is_arrival_stratum(group.front()) ? kMaxCoverageBranchesPerFailureClass
+                                                          : kCoverageBranchesPerSimilarityClass;
+    const double least = std::min(kMinCoverageBranchesPerSource, most / size);
     return std::max(least, branches_per_group / size);
   };
   double coverage_us = 0.0;

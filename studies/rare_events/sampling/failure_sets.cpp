@@ -234,16 +234,25 @@ double FailureSets::update_probability(Threshold& threshold) const {
   for (Threshold::Term& term : threshold.terms) {
     double mean = 0.0;
     double weighted_s = 0.0;
+    std::vector<double> by_member_s;
     for (const std::uint32_t element : term.pool) {
+      const auto [mean_before, before_s] = std::pair(mean, weighted_s);
       for (const std::uint32_t m : modes_by_element_[element]) {
         if (!matches_filter(modes_[m], threshold.filter)) continue;
         const double impaired_s = std::min(kYear_s, impaired_time_s(modes_[m]));
         mean += modes_[m].rate_per_s * impaired_s;
         weighted_s += modes_[m].rate_per_s * impaired_s * impaired_s;
       }
+      if (mean > mean_before) by_member_s.push_back((weighted_s - before_s) / (mean - mean_before));
     }
     term.mean_impaired_count = mean;
     term.mean_impaired_s = weighted_s / mean;
+    // A few slowly repaired members may dominate the mean, but are not enough by themselves.
+    if (by_member_s.size() >= term.count && term.count > 0) {
+      const auto last = by_member_s.begin() + static_cast<std::ptrdiff_t>(term.count - 1);
+      std::ranges::nth_element(by_member_s, last, std::greater());
+      term.mean_impaired_s = std::min(term.mean_impaired_s, *last);
+    }
     if (mean >= static_cast<double>(term.count)) continue;
     log_probability -= mean;
     for (std::size_t i = 0; i < term.count; ++i) {

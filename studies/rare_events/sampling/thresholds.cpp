@@ -15,7 +15,9 @@ constexpr double kThresholdPickProbability = 0.6;
 // Of the picks and targets, this share is uniform. Of the branches, it is not forced.
 constexpr double kDefensiveShare = 0.05;
 constexpr double kWindowInMeanRecoveries = 8.0;
-constexpr double kMaxCells = 160.0;
+constexpr double kMaxCells = 2000.0;
+constexpr double kMaxForcedPerMode = 2.0;  // limit on x_i
+constexpr double kTinyRate_per_s = 1e-12;  // all lower rates are in one class
 
 /// Turns weights into cumulative probabilities, none of whose steps is tiny.
 void accumulate_defensively(std::vector<double>& weights) {
@@ -139,46 +141,93 @@ double ThresholdForcer::failure_probability(std::uint32_t mode, double within_s)
 }
 
 void ThresholdForcer::add_candidates(const FailureSets::Threshold& threshold, std::size_t term) {
-  std::vector<double>& factors = rate_factors_by_term_.emplace_back(log_ratios_.size());
   const double missing = missing_failures(threshold, term);
   if (missing <= 0) return;
   const State& state = branch_.current_state();
-  const double window_s = cell_s_ * static_cast<double>(factors.size());
-  std::vector<std::pair<const Lags*, double>> rates;
+  const double window_s = cell_s_ * static_cast<double>(log_ratios_.size());
+  const std::size_t first_class = classes_.size();
+  const auto make_candidate = [&](const ForcibleFailure& mode) -> Candidate {
+    const double rate_per_s = failure_probability(mode.impairment_type, window_s) / window_s;
+    const Lags* const lags = &lags_of(mode, threshold.size());
+    const int exponent = std::ilogb(std::max(rate_per_s, kTinyRate_per_s)) / 3;
+    std::size_t c = first_class;
+    while (c < classes_.size() &&
+           (classes_[c].lags != lags || classes_[c].rate_exponent != exponent))
+      ++c;
+    if (c == classes_.size()) classes_.push_back({lags, exponent});
+    step_count_ += 16;
+    return {0, c, rate_per_s};
+  };
+  std::vector<bool> is_impaired(threshold.terms[term].pool.back() + 1);
+  for (const auto& element : attribution_.impaired_elements().all()) {
+    if (element.id < is_impaired.size()) is_impaired[element.id] = true;
+  }
+  // Most members are like the one before them, mode by mode.
+  using Inputs = std::tuple<const Distribution*, const Distribution*, double, double>;
+  std::vector<std::pair<Inputs, Candidate>> previous;
   for (const std::uint32_t element : threshold.terms[term].pool) {
-    for (const std::uint32_t i : sets_.mode_indices_of(element)) {
-      const ForcibleFailure& mode = sets_.modes()[i];
+    const auto& indices = sets_.mode_indices_of(element);
+    if (previous.size() < indices.size()) previous.resize(indices.size());
+    for (std::size_t i = 0; i < indices.size() && !is_impaired[element]; ++i) {
+      const ForcibleFailure& mode = sets_.modes()[indices[i]];
       const std::uint32_t m = mode.impairment_type;
       if (!sets_.matches_filter(mode, threshold.filter) || state.mode_failed[m] != 0 ||
-          !state.scheduled_events[m].is_pending() || !mode.can_occur_at_any_age ||
-          attribution_.impaired_elements().cause_time_of(element))
+          !state.scheduled_events[m].is_pending() || !mode.can_occur_at_any_age)
         continue;
-      const double rate_per_s = failure_probability(m, window_s) / window_s;
-      if (!(rate_per_s > 0)) continue;
-      const Lags* const lags = &lags_of(mode, threshold.size());
-      candidates_.push_back({m, term, rate_per_s, lags});
-      auto same = std::ranges::find(rates, lags, &std::pair<const Lags*, double>::first);
-      (same == rates.end() ? rates.emplace_back(lags, 0.0) : *same).second += rate_per_s;
+      const Distribution& lifetime = model_.distribution(state.scheduled_events[m].distribution);
+      const Inputs inputs{&lifetime, &model_.distribution(model_.failure_modes[m].repair_time),
+                          state.clock_speeds[m],
+                          lifetime.memoryless_rate()
+                              ? 0.0
+                              : age_at_s(model_, state, EventSourceId(m), state.now_s)};
+      if (previous[i].first != inputs) previous[i] = {inputs, make_candidate(mode)};
+      const Candidate& like = previous[i].second;
+      if (!(like.rate_per_s > 0)) continue;
+      candidates_.emplace_back(like).mode = m;
+      classes_[like.class_index].size += 1.0;
+      classes_[like.class_index].rate_per_s += like.rate_per_s;
     }
   }
-  for (std::size_t g = 0; g < factors.size() && !rates.empty(); ++g) {
-    double expected = 0.0;
-    for (const auto& [lags, rate_per_s] : rates)
-      expected += rate_per_s * lags->cumulative[std::min(g, lags->cumulative.size() - 1)];
-    // Some forced failures hit one element twice, or end just too early.
-    const double added = std::max(0.0, missing + 1.0 - expected);
-    factors[g] = added / expected;
-    log_ratios_[g] -= added;
-    log_target_weights_[g] += missing * std::log(std::min(missing, expected)) + added;
+  for (std::size_t g = 0; g < log_ratios_.size(); ++g)
+    divide_among(std::span(classes_).subspan(first_class), missing, g);
+}
+
+/// Divides the forced failures in proportion to the expected ones. A few weak members can fail only
+/// once each, so what exceeds their limit goes to the others.
+void ThresholdForcer::divide_among(std::span<CandidateClass> classes, double missing,
+                                   std::size_t target) {
+  const auto expected_of = [&](const CandidateClass& c) {
+    return c.rate_per_s * c.lags->cumulative[std::min(target, c.lags->cumulative.size() - 1)];
+  };
+  double expected = 0.0;
+  for (const CandidateClass& c : classes) expected += expected_of(c);
+  if (!(expected > 0)) return;
+  // Some forced failures hit one element twice, or end just too early.
+  const double added = std::max(0.0, missing + 1.0 - expected);
+  double factor = added / expected;
+  double left = added;
+  double expected_of_others = 0.0;
+  for (const CandidateClass& c : classes) {
+    const bool is_full = factor * expected_of(c) > kMaxForcedPerMode * c.size;
+    left -= is_full ? c.size : 0.0;
+    expected_of_others += is_full ? 0.0 : expected_of(c);
   }
+  if (expected_of_others > 0) factor = std::max(factor, left / expected_of_others);
+  for (CandidateClass& c : classes) {
+    if (c.size == 0) continue;
+    c.rate_factors.push_back(std::min(factor, kMaxForcedPerMode * c.size / expected_of(c)));
+    log_ratios_[target] -= c.rate_factors.back() * expected_of(c);
+  }
+  log_target_weights_[target] +=
+      missing * std::log(std::min(missing, (missing + 1.0) / (1.0 + factor))) + added;
 }
 
 void ThresholdForcer::force_failure(Candidate& candidate, std::size_t target) {
-  const Lags& lags = *candidate.lags;
+  const Lags& lags = *classes_[candidate.class_index].lags;
   const auto weights =
       std::span(lags.cumulative).first(std::min(target + 1, lags.cumulative.size()));
   const double x =
-      rate_factors_by_term_[candidate.term][target] * candidate.rate_per_s * weights.back();
+      classes_[candidate.class_index].rate_factors[target] * candidate.rate_per_s * weights.back();
   if (const double u = next_uniform(); u > x || u > -std::expm1(-x)) return;
   const std::size_t lag = draw_index(weights);
   const State& state = branch_.current_state();
@@ -200,7 +249,7 @@ void ThresholdForcer::add_to_log_ratios(Candidate& candidate) {
   const double cell = std::floor(
       (fire_time_s(state.scheduled_events[m], state.clock_speeds[m]) - state.now_s) / cell_s_);
   if (!(cell >= 0 && cell < static_cast<double>(log_ratios_.size()))) return;
-  const Lags& lags = *candidate.lags;
+  const Lags& lags = *classes_[candidate.class_index].lags;
   if (lags.repair != nullptr) {
     if (!candidate.repair_s) candidate.repair_s = lags.repair->draw(next_uniform());
     draws_.set_next_repair_time(EventSourceId(m), *candidate.repair_s);
@@ -214,7 +263,7 @@ void ThresholdForcer::add_to_log_ratios(Candidate& candidate) {
     const bool is_long = least_s == 0 || candidate.repair_s > least_s;
     const double weight = lags.with_any_repair[lag] + (is_long ? lags.with_long_repair : 0.0);
     const double total = lags.cumulative[std::min(g, lag_count - 1)];
-    const double x = rate_factors_by_term_[candidate.term][g] * candidate.rate_per_s * total;
+    const double x = classes_[candidate.class_index].rate_factors[g] * candidate.rate_per_s * total;
     log_ratios_[g] += std::log1p(std::expm1(x) * weight / total / probability);
     step_count_ += 4;
   }
@@ -238,7 +287,7 @@ double ThresholdForcer::force(const FailureSets::Threshold& threshold, const Cau
   }
   lags_.clear();
   candidates_.clear();
-  rate_factors_by_term_.clear();
+  classes_.clear();
   for (std::size_t t = 0; t < threshold.terms.size(); ++t) add_candidates(threshold, t);
   step_count_ += 8 * (candidates_.size() + targets.size());
   const double highest = std::ranges::max(targets);

@@ -50,11 +50,18 @@ class ThresholdForcer {
     double with_long_repair = 0.0;         ///< times `survival`: weight of one whose repair is
     std::vector<double> cumulative;        ///< of both weights
   };
+  /// The candidates of one pool that have equal lags and similar rates.
+  struct CandidateClass {
+    const Lags* lags = nullptr;
+    int rate_exponent = 0;
+    double size = 0.0;
+    double rate_per_s = 0.0;                ///< of all together
+    std::vector<double> rate_factors = {};  ///< by target cell
+  };
   struct Candidate {
     std::uint32_t mode = 0;
-    std::size_t term = 0;
+    std::size_t class_index = 0;
     double rate_per_s = 0.0;
-    const Lags* lags = nullptr;
     std::optional<double> repair_s = {};
   };
 
@@ -63,6 +70,7 @@ class ThresholdForcer {
   double least_repair_s(const Lags& lags, std::size_t lag) const;
   double failure_probability(std::uint32_t mode, double within_s) const;
   void add_candidates(const FailureSets::Threshold& threshold, std::size_t term);
+  void divide_among(std::span<CandidateClass> classes, double missing, std::size_t target);
   void force_failure(Candidate& candidate, std::size_t target);
   void add_to_log_ratios(Candidate& candidate);
   double force(const FailureSets::Threshold& threshold, const CauseForecast& cause);
@@ -85,10 +93,10 @@ class ThresholdForcer {
   double cell_s_ = 0.0;
   std::map<std::pair<const Distribution*, int>, Lags> lags_;
   std::vector<Candidate> candidates_;
+  std::vector<CandidateClass> classes_;
   // By target cell.
   std::vector<double> log_target_weights_;
   std::vector<double> log_ratios_;
-  std::vector<std::vector<double>> rate_factors_by_term_;
 };
 
 }  // namespace nines

@@ -69,7 +69,7 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
     add_unique(parts, sampling_warning_text(i18n, sampling_warnings_of(group).front()));
     break;
   }
-  if (!not_estimated.empty()) parts.push_back(not_estimated);
+  if (!not_estimated.empty()) add_unique(parts, not_estimated);
   return join(parts, "; ");
 }
 

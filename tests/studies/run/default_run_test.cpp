@@ -137,6 +137,34 @@ alerts: {down: {watches: a-*, calls: ops, lookback: 15min}}
     EXPECT_NE(result.stdout_text.find(text), std::string::npos) << result.stdout_text;
 }
 
+TEST(DefaultRun, MarksDowntimeAndLossesIfRunsAreTooSlowToSampleRareCauses) {
+  const auto result = nlohmann::json::parse(run_on_topology("run --json", R"(components:
+  users: {kind: client}
+  flapping: {kind: node, failures: {f: {mttf: 20s, mttr: 1s}}}
+  disk-[1..2]: {kind: volume, failures: {f: {mttf: 50y, mttr: 1d, destroys_data: true}}}
+groups: {g: {policy: raid, level: 1, members: disk-*, rebuild: 1h, restore: 1d}}
+services: {s: {from: users, through: g}}
+objectives: {availability: 99.9999 %}
+)")
+                                                .stdout_text);
+  for (const nlohmann::json& subject : {result.at("services").at("s"), result.at("groups").at("g")})
+    EXPECT_NE(subject.at("seldom_seen").dump().find("not_estimated"), std::string::npos);
+  EXPECT_EQ(result.at("objectives").at("availability").at("strict_verdict"), "not_shown");
+}
+
+/// Each order of the repair queue is a state: there are about ten million.
+TEST(DefaultSolve, RefusesAChainThatWouldTakeMinutes) {
+  const CommandResult result = run_on_topology("solve --lump never", R"(components:
+  users: {kind: client}
+  a-[1..10]: {kind: node, failures: {f: {mttf: 1y, mttr: 1d, repair: {crew: ops}}}}
+crews: {ops: {size: 1}}
+groups: {g: {policy: active_active, members: a-*, min_healthy: 8}}
+services: {s: {from: users, through: g}}
+)");
+  EXPECT_NE(result.stderr_text.find("(--max-states). Use: nines run"), std::string::npos)
+      << result.stderr_text;
+}
+
 TEST(DefaultRun, RefusesTheSteadyStateOfARecoveryThatNeverEnds) {
   constexpr const char* kYaml = R"(components:
   users: {{kind: client}}

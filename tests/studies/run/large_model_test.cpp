@@ -61,6 +61,13 @@ TEST(LargePool, IsDownOnceAZoneAndSixOtherServersAre) {
       0.3906);
 }
 
+TEST(LargePool, NeedsSixQuickRepairsToOverlapDuringASlowOne) {
+  expect_agrees(pool_downtime_s("s-odd: {kind: node, failures: {f: {mttf: 1000h, mttr: 200h}}}, "
+                                "'s-[1..350]': {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}",
+                                ", min_healthy: 345"),
+                0.001763, "downtime");
+}
+
 TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {
   expect_precise(
       pool_downtime_s(
