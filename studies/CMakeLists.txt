@@ -8,7 +8,7 @@ set_source_files_properties(version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCL
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*.cpp run/*.cpp
   playback/*.cpp uncertainty/*.cpp study/*.cpp plan/*.cpp purchase/*.cpp fit/*.cpp
-  assessment/*.cpp review/*.cpp search/*.cpp)
+  assessment/*.cpp incidents/*.cpp review/*.cpp search/*.cpp)
 # Rare-event sampling spends its time here.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
 add_library(nines_rare_events OBJECT ${rare_events})

@@ -8,6 +8,7 @@
 #include "studies/assessment/unseen_causes.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/estimate/undersampled.hpp"
+#include "studies/incidents/table.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
@@ -42,7 +43,7 @@ void add_unchecked_assumptions(const Topology& topology, const CampaignOutcome& 
 }
 
 void add_rare_cause_warnings(const SimulatedDesign& design, Assessment& assessment) {
-  const auto& [topology, system, campaign, outcome, check, typical] = design;
+  const auto& [topology, system, campaign, outcome, check, typical, single_events] = design;
   if (check && check->rare_event_summary)
     return warn_of_undersampled_causes(system, campaign, *check, assessment);
   if (outcome.are_rare_causes_too_costly) return mark_rare_causes_as_not_estimated(assessment);
@@ -81,7 +82,7 @@ void check_invariants(const SimulatedDesign& design, const Assessment& assessmen
 }  // namespace
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
-  const auto& [topology, system, campaign, outcome, check, typical] = design;
+  const auto& [topology, system, campaign, outcome, check, typical, single_events] = design;
   CHECK(!check || check->summary.runs == outcome.summary.runs, "the check is of other runs");
   Assessment assessment{estimate(system, campaign, outcome, detail)};
   if (topology != nullptr) {
@@ -97,6 +98,10 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
                        {interim_estimates(system, campaign, typical->as_written),
                         interim_estimates(typical->typical_system, campaign, typical->typical)},
                        typical->typical.runs, assessment);
+  }
+  if (single_events != nullptr) {
+    add_permanent_losses(system, campaign, outcome, assessment);
+    add_incidents(system, campaign, outcome, *single_events, assessment);
   }
   check_invariants(design, assessment);
   return assessment;

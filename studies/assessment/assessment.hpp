@@ -16,6 +16,8 @@
 
 namespace nines {
 
+struct SingleEvents;
+
 struct Assessment : Estimates {
   AssumptionEffects assumption_effects = {};
 };
@@ -36,6 +38,7 @@ struct SimulatedDesign {
   /// The result of `check_for_rare_causes`. It adds warnings, and changes no estimate.
   std::optional<CampaignOutcome> rare_cause_check = {};
   std::optional<TypicalRunSums> typical_runs = {};
+  const SingleEvents* single_events = nullptr;  ///< null: there is no table of incidents
 };
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail = EstimateDetail::all);

@@ -23,6 +23,7 @@
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/uncertainty/uncertainty.hpp"
@@ -389,6 +390,11 @@ int check_objectives(const Assessment& estimates, double required_share,
   bool has_failed = false;
   for (const ObjectiveEstimate& o : estimates.objectives) {
     has_failed = has_failed || is_failing_status(objective_status(o, required_share));
+    if (is_missed_only_on_rare_events(o, required_share)) {
+      report::print_stderr("--check: warning: {}{} is {}\n", report::objective_label(english, o),
+                           o.subject.empty() ? "" : " of " + o.subject,
+                           report::event_verdict_text(english, o));
+    }
     if (is_shown(o, required_share)) continue;
     has_failed = has_failed || options.is_strict;
     report::print_stderr("--check: {}{}{} is not shown: {}\n",

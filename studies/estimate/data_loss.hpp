@@ -1,6 +1,8 @@
 // Data loss of a service: the sum over the groups, shards and arrays that it uses.
 #pragma once
 
+#include <cmath>
+
 #include "studies/estimate/estimates.hpp"
 
 namespace nines {
@@ -51,6 +53,11 @@ struct ServiceDataLoss {
   bool lacks_write_rate() const { return write_loss_events_per_year && !lost_writes_per_year; }
 };
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service);
+
+/// Returns the nines of the probability that a year has no permanent loss.
+inline double durability_nines(double losses_per_year) {
+  return 0.0 - std::log10(-std::expm1(-losses_per_year));
+}
 
 /// True if a failure can destroy the data of a member.
 bool may_destroy_data(const CompiledGroup& group);

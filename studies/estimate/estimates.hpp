@@ -9,6 +9,7 @@
 #include "models/compiled/cause.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
 #include "studies/estimate/campaign.hpp"
+#include "studies/estimate/incident.hpp"
 #include "studies/estimate/rate_basis.hpp"
 #include "studies/estimate/single_failures.hpp"
 
@@ -198,6 +199,9 @@ struct ServiceEstimates {
   } minor_shares;
   /// The SPOFs and self-recovering outages. Set for top-level services only.
   std::optional<SingleFailureEffects> single_failures;
+  /// These two are always per year, and set for top-level services only.
+  std::optional<IncidentTable> incidents;
+  std::optional<Estimate> permanent_losses_per_year;  ///< nullopt: it stores no data
   /// Groups that the service uses, as indices in `Estimates::groups`.
   std::vector<std::size_t> group_indices;
   bool failed_requests_count_against_slo = false;
@@ -299,6 +303,8 @@ struct ObjectiveEstimate : Objective {
   double share_required_by_plan = 0.0;  ///< see `Campaign::required_share_for_recovery`
   /// No run misses the objective, and an assumption without a typical value may be the reason.
   bool has_unsimulated_violations = false;
+
+  std::optional<EventVerdict> event_verdict = {};  ///< for an RTO or RPO, if events were tried
 
   /// Returns the probability that decides the verdict.
   const Estimate& effective_met_probability() const {

@@ -37,6 +37,14 @@ ObjectiveStatus objective_status(const ObjectiveEstimate& objective,
                                  double required_share_of_runs = kDefaultRequiredShareOfRuns);
 inline bool is_failing_status(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
 
+/// True if enough runs meet an RTO or RPO, although some single event misses it.
+inline bool is_missed_only_on_rare_events(const ObjectiveEstimate& objective,
+                                          double required_share) {
+  return objective.event_verdict &&
+         objective.event_verdict->status == EventVerdict::Status::missed &&
+         !is_failing_status(objective_status(objective, required_share));
+}
+
 /// True if `assumption` may hide every violation of `objective`.
 bool hides_violations_of(const Assumption& assumption, const Objective& objective);
 bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share);

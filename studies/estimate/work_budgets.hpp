@@ -22,6 +22,11 @@ inline constexpr double kMaxCpuPerSampledRun_s = 0.2;  ///< a default run does n
 inline constexpr double kMaxDefaultPilotCpu_s = 5.0;   ///< a default run gives up a slower pilot
 inline constexpr double kMaxDefaultBlockCpu_s = 10.0;  ///< and a slower block
 
+// Its trials of single events.
+inline constexpr double kEventTrialsCpuBudget_s = 0.2;
+inline constexpr double kMaxEventTrialsCpu_s = 1.0;  ///< to try each kind of event often enough
+inline constexpr double kMaxJudgedEventTrialsCpu_s = 10.0;  ///< the same, with an RTO or RPO
+
 // The check of a fixed number of runs for rare causes.
 inline constexpr double kMinCpuForRareCauseCheck_s = 1.0;  ///< a few quicker runs are not checked
 inline constexpr double kMinRareCauseCpuBudget_s = 1.0;    ///< or as long as the runs took

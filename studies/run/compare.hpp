@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "studies/assessment/assessment.hpp"
+#include "studies/incidents/changes.hpp"
 
 namespace nines {
 
@@ -75,6 +76,8 @@ struct DesignDifference {
   bool uses_separate_intervals = false;
   /// Growth up to this much is no regression, whatever its share of the baseline.
   double negligible_growth = 0.0;
+  /// This part of the alternative is no regression: it takes the place of permanent losses.
+  double of_new_restores = 0.0;
   bool is_significant() const { return difference.low > 0 || difference.high < 0; }
   bool is_of_whole_service() const { return service.find('/') == std::string::npos; }
 };
@@ -92,6 +95,7 @@ struct ComparedDesign {
   CampaignOutcome outcome;
   Assessment estimates;
   std::vector<DesignDifference> differences;  ///< from the baseline; empty for the baseline itself
+  std::vector<IncidentChanges> incident_changes = {};  ///< likewise
 };
 
 /// True if the difference `d` of `design` exceeds `margin` once both designs have typical values.

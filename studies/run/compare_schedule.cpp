@@ -4,6 +4,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/run/assumption_check.hpp"
@@ -28,11 +29,16 @@ class ComparisonSchedule {
       : inputs_(designs),
         runner_(campaign, {.runs_per_replication = runs_per_replication, .progress = progress}) {
     for (const DesignToCompare& design : designs) ids_.push_back(runner_.add(design));
+    const bool may_lose_data = std::ranges::any_of(designs, [](const DesignToCompare& design) {
+      return std::ranges::any_of(design.system->groups, may_destroy_data);
+    });
+    tries_events_ = wants_event_trials(campaign) || (campaign.checks_assumptions && may_lose_data);
   }
 
   Comparison run(std::uint64_t runs, std::optional<double> margin) {
     runner_.extend_plain_runs(ids_, (runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock);
     if (!margin || !are_all_differences_negligible()) runner_.extend_rare_event_sampling(ids_);
+    if (tries_events_) runner_.add_event_trials(ids_);
     update_estimates();
     while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) update_estimates();
     use_same_rate_basis(designs_);
@@ -46,7 +52,25 @@ class ComparisonSchedule {
       designs_.push_back({inputs_[i].name, runner_.outcome(i), runner_.assessment(i), {}});
       if (i == 0) continue;
       designs_[i].differences = runner_.differences(0, i);
+      add_incident_changes(designs_[i]);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
+    }
+  }
+
+  void add_incident_changes(ComparedDesign& design) const {
+    design.incident_changes =
+        compare_incidents(*inputs_[0].system->model, designs_[0].estimates, design.estimates);
+    for (DesignDifference& d : design.differences) {
+      const auto changes =
+          std::ranges::find(design.incident_changes, d.service, &IncidentChanges::service);
+      if (changes == design.incident_changes.end() || changes->downtime_share_of_new_restores == 0)
+        continue;
+      const auto& s =
+          *std::ranges::find(design.estimates.services, d.service, &ServiceEstimates::name);
+      const double time_share = changes->downtime_share_of_new_restores * s.unavailability.high;
+      if (d.measure == ComparedMeasure::unavailability) d.of_new_restores = time_share;
+      if (d.measure == ComparedMeasure::failed_requests_per_year)
+        d.of_new_restores = time_share * d.alternative.value / failed_request_share(s)->value;
     }
   }
 
@@ -139,6 +163,7 @@ class ComparisonSchedule {
   VariantRunner runner_;
   std::vector<VariantRunner::Id> ids_;
   std::vector<ComparedDesign> designs_;
+  bool tries_events_ = false;
 };
 
 }  // namespace
@@ -149,7 +174,8 @@ RegressionVerdict judge_regression(const DesignDifference& d, double margin) {
   // Equal values mean that the change did not affect the measure in any run or branch.
   if (!is_checked || d.alternative.value == d.baseline.value)
     return RegressionVerdict::within_margin;
-  const double allowed = std::max(margin * d.baseline.value, d.negligible_growth);
+  const double allowed =
+      std::max(margin * d.baseline.value, d.negligible_growth) + d.of_new_restores;
   if (d.difference.low > allowed) return RegressionVerdict::worse;
   return d.difference.high <= allowed ? RegressionVerdict::within_margin
                                       : RegressionVerdict::undecided;
@@ -177,7 +203,7 @@ bool is_worse_with_typical_values(const ComparedDesign& baseline, const Compared
   const double baseline_growth = std::max(0.0, growth_in(baseline));
   const double excess = growth_in(design) - kNoise * baseline_growth;
   return excess > 0 &&
-         d.difference.value + excess >
+         d.difference.value - d.of_new_restores + excess >
              std::max(margin * (d.baseline.value + baseline_growth), d.negligible_growth);
 }
 

@@ -10,6 +10,7 @@
 
 #include "engine/base/interrupted.hpp"
 #include "studies/estimate/undersampled.hpp"
+#include "studies/incidents/single_events.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/background_task.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -19,6 +20,7 @@ namespace {
 
 // The most that these phases take of a time limit.
 constexpr double kTimeShareOfSingleFailures = 0.5;
+constexpr double kTimeShareOfEventTrials = 0.05;
 constexpr double kTimeShareOfAssumptions = 0.15;
 
 void check_campaign(const Campaign& campaign) {
@@ -64,11 +66,17 @@ class CampaignResultBuilder {
   }
 
   CampaignResult build_result(CampaignOutcome outcome,
-                              std::optional<CampaignOutcome> rare_cause_check = {}) const {
+                              std::optional<CampaignOutcome> rare_cause_check = {},
+                              const std::optional<SingleEvents>& single_events = {}) const {
     CampaignResult result = result_;
     result.outcome = std::move(outcome);
-    result.estimates =
-        assess({&topology_, system_, campaign_, result.outcome, std::move(rare_cause_check)});
+    result.estimates = assess({&topology_,
+                               system_,
+                               campaign_,
+                               result.outcome,
+                               std::move(rare_cause_check),
+                               {},
+                               single_events ? &*single_events : nullptr});
     const auto runs = static_cast<double>(result.outcome.summary.runs);
     for (std::size_t s = 0; s < result.convergence.size(); ++s) {
       auto& points = result.convergence[s];
@@ -134,6 +142,8 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
   SingleFailureTask single_failures(topology, campaign);
   const bool checks_assumptions =
       campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
+  const bool tries_events = wants_event_trials(campaign);
+  std::optional<double> events_limit_s;
   Campaign as_written = campaign;
   Campaign typical = campaign;
   if (campaign.time_limit_s) {
@@ -142,12 +152,19 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
     const bool has_typical_runs =
         checks_assumptions && any_has_typical_values(find_assumptions(topology));
     typical.time_limit_s = has_typical_runs ? kTimeShareOfAssumptions * *campaign.time_limit_s : 0;
-    as_written.time_limit_s =
-        std::max(0.0, *campaign.time_limit_s - *typical.time_limit_s - spent.count());
+    events_limit_s = tries_events ? kTimeShareOfEventTrials * *campaign.time_limit_s : 0;
+    as_written.time_limit_s = std::max(
+        0.0, *campaign.time_limit_s - *typical.time_limit_s - *events_limit_s - spent.count());
   }
   CampaignOutcome outcome = run_campaign(system, as_written, after_block, &topology);
   auto rare_cause_check = check_for_rare_causes(topology, system, campaign, outcome);
-  CampaignResult result = builder.build_result(std::move(outcome), std::move(rare_cause_check));
+  std::optional<SingleEvents> single_events;
+  if (tries_events && outcome.stop_reason != StopReason::interrupt) {
+    const CancellationWatchdog watchdog(campaign.interrupted, events_limit_s);
+    single_events = try_single_events(system, campaign, outcome.warm_up, watchdog.cancelled());
+  }
+  CampaignResult result =
+      builder.build_result(std::move(outcome), std::move(rare_cause_check), single_events);
   typical.known_warm_up = result.outcome.warm_up;
   if (checks_assumptions)
     check_assumptions(topology, typical, result.outcome.summary.runs, result.estimates);

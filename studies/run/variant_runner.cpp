@@ -98,6 +98,17 @@ void VariantRunner::extend_rare_event_sampling(const std::vector<Id>& ids) {
   if (options_.progress) options_.progress(1.0);
 }
 
+void VariantRunner::add_event_trials(const std::vector<Id>& ids) {
+  const auto try_events = [&](std::size_t i, const std::atomic<bool>& cancelled) {
+    Variant& variant = variants_[ids[i]];
+    variant.single_events =
+        try_single_events(*variant.design.system, campaign_, variant.outcome.warm_up, cancelled);
+    if (cancelled) variant.single_events.reset();
+    variant.assessment.reset();
+  };
+  run_parallel_tasks(ids.size(), campaign_.threads, campaign_.interrupted, try_events);
+}
+
 void VariantRunner::sample_rare_events(Variant& variant, unsigned threads) const {
   const System& system = *variant.design.system;
   CampaignOutcome& outcome = variant.outcome;
@@ -127,6 +138,7 @@ const Assessment& VariantRunner::assessment(Id id) const {
     design.rare_cause_check =
         check_for_rare_causes(*design.topology, design.system, campaign_, design.outcome);
   }
+  if (variant.single_events) design.single_events = &*variant.single_events;
   return variant.assessment.emplace(assess(design, options_.detail));
 }
 

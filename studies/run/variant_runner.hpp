@@ -4,6 +4,7 @@
 
 #include <deque>
 
+#include "studies/incidents/single_events.hpp"
 #include "studies/run/compare.hpp"
 
 namespace nines {
@@ -30,6 +31,8 @@ class VariantRunner {
   void extend_plain_runs(const std::vector<Id>& ids, std::uint64_t total_runs);
   /// Begins rare-event sampling as the campaign says, or doubles it if it has begun.
   void extend_rare_event_sampling(const std::vector<Id>& ids);
+  /// Adds a table of incidents to their assessments.
+  void add_event_trials(const std::vector<Id>& ids);
 
   const CampaignOutcome& outcome(Id id) const { return variants_[id].outcome; }
   const Assessment& assessment(Id id) const;
@@ -42,6 +45,7 @@ class VariantRunner {
     CampaignOutcome outcome = {};
     BlockMeanSeries blocks = {};
     mutable std::optional<Assessment> assessment = {};  ///< of all blocks so far, once needed
+    std::optional<SingleEvents> single_events = {};
   };
 
   void sample_rare_events(Variant& variant, unsigned threads) const;

@@ -97,7 +97,9 @@ std::size_t ImpairedElements::add_newly_impaired(const ObserverRunView& snapshot
   const std::size_t first = elements_.size();
   for (const ModeFailure& fault : snapshot.simultaneous_failures) {
     const auto c = static_cast<std::uint32_t>(model_.failure_modes[index(fault.mode)].component);
-    if (!cause_time_of(c)) add({c, static_cast<std::uint32_t>(fault.mode), snapshot.time_s, false});
+    if (cause_time_of(c)) continue;
+    add({c, static_cast<std::uint32_t>(fault.mode), snapshot.time_s, false, false,
+         fault.root_cause});
   }
   for (const std::uint32_t c : components_with_maintenance_) {
     if (snapshot.state.value(in_service_signals_[c]) || cause_time_of(c)) continue;

@@ -30,7 +30,8 @@ class ImpairedElements {
     /// When it became impaired, or when the earlier cause that it is blamed on began.
     CauseTime cause_time = 0.0;
     bool is_up = false;  ///< true if the component is only missing data or under maintenance
-    bool is_blamed_on_earlier_cause = false;  ///< see episodes.hpp
+    bool is_blamed_on_earlier_cause = false;          ///< see episodes.hpp
+    EventSourceId root_cause = kNone<EventSourceId>;  ///< known only for a failure within the run
     bool operator==(const Impairment&) const = default;
   };
 

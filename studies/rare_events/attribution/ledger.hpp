@@ -13,6 +13,7 @@
 
 #include "models/measures/outages.hpp"
 #include "studies/rare_events/attribution/episodes.hpp"
+#include "studies/rare_events/attribution/incident_log.hpp"
 
 namespace nines {
 
@@ -58,6 +59,7 @@ struct WeightedServiceTotals {
   std::map<std::uint32_t, double> failed_requests_by_cause;
   CutSetTracker::DowntimeByCutSet downtime_by_cut_set;
   std::vector<WeightedValue> outage_durations_s;
+  std::vector<IncidentRecord> incidents;
 };
 
 /// The write losses of one group. Both vectors have one entry per loss, in the same order.
@@ -99,6 +101,8 @@ struct DowntimeAndLossLedger {
     return 8 * (cut_finder.step_count() + attribution_cut_finder.step_count());
   }
   void add_impact(std::size_t impact_index, const ImpactCountingState& counting, double amount);
+  /// Searches and pilots need no incidents.
+  bool records_incidents() const { return !on_failure_set_found && !measure_options.only_totals; }
   /// Returns the impaired members of the group with the most impaired members, in ascending order.
   CutSet members_of_most_impaired_group(const ImpairedElements& impaired) const;
   /// Adds the active load surges to `elements`, unless `elements` alone is known to cause the
@@ -115,6 +119,7 @@ struct DowntimeAndLossLedger {
   RootCauseFinder cause_finder;
   /// Finds the cut sets to blame; treats a running component that is missing data as down.
   CutFinder attribution_cut_finder;
+  IncidentKeys incident_keys{system, sources};
   /// Called with the sorted elements that caused downtime or a loss. Only in search and pilot runs.
   std::function<void(std::size_t impact_index, const CutSet&)> on_failure_set_found;
   /// Returns whether sampling plans to force this failure set. Unset while searching for sets.

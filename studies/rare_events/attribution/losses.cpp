@@ -39,23 +39,35 @@ void DataLossAttribution::on_reward(const ObserverRunView& snapshot, MeasureId m
   }
 }
 
-void DataLossAttribution::update_write_rates(const ObserverRunView& snapshot) {
-  const StateView& state_view = snapshot.state;
-  for (GroupLossState& group : groups_) {
-    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication_measures;
-    const SignalId no_split_brain = group.compiled->failover_measures.no_split_brain;
-    const bool is_split = replication.loses_split_writes && no_split_brain != kNone<SignalId> &&
-                          !state_view.value(no_split_brain);
-    double writes_per_s = 0.0;
-    double split_writes_per_s = 0.0;
-    for (const WriteSource& source : replication.writes) {
-      writes_per_s += acknowledged_writes_per_s(state_view, source);
-      if (is_split) split_writes_per_s += former_primary_writes_per_s(state_view, source);
-    }
-    group.write_history.set_write_rate(snapshot.time_s, writes_per_s);
-    group.write_history.set_split_brain_write_rate(snapshot.time_s, split_writes_per_s);
-    if (!is_split) group.write_history.reset_split_brain_writes(snapshot.time_s);
+void record_write_rates(const CompiledGroup& group, const ObserverRunView& snapshot,
+                        WriteRateHistory& history) {
+  const CompiledGroup::ReplicationMeasures& replication = *group.replication_measures;
+  const SignalId no_split_brain = group.failover_measures.no_split_brain;
+  const bool is_split = replication.loses_split_writes && no_split_brain != kNone<SignalId> &&
+                        !snapshot.state.value(no_split_brain);
+  double writes_per_s = 0.0;
+  double split_writes_per_s = 0.0;
+  for (const WriteSource& source : replication.writes) {
+    writes_per_s += acknowledged_writes_per_s(snapshot.state, source);
+    if (is_split) split_writes_per_s += former_primary_writes_per_s(snapshot.state, source);
   }
+  history.set_write_rate(snapshot.time_s, writes_per_s);
+  history.set_split_brain_write_rate(snapshot.time_s, split_writes_per_s);
+  if (!is_split) history.reset_split_brain_writes(snapshot.time_s);
+}
+
+std::vector<std::vector<std::size_t>> top_level_services_by_group(const System& system) {
+  std::vector<std::vector<std::size_t>> services(system.groups.size());
+  for (std::size_t s = 0; s < system.services.size(); ++s) {
+    if (system.services[s].parent_service_index) continue;
+    for (const std::size_t g : system.services[s].group_indices) services[g].push_back(s);
+  }
+  return services;
+}
+
+void DataLossAttribution::update_write_rates(const ObserverRunView& snapshot) {
+  for (GroupLossState& group : groups_)
+    record_write_rates(*group.compiled, snapshot, group.write_history);
 }
 
 void DataLossAttribution::begin_trunk(const ObserverRunView& snapshot) {
@@ -121,9 +133,29 @@ CutSet DataLossAttribution::elements_causing_loss(const GroupLossState& group) c
   return elements;
 }
 
+void DataLossAttribution::record_incident(const GroupLossState& group, const CutSet& elements,
+                                          double recovery_point_s) {
+  using enum IncidentRecord::Quantity;
+  const IncidentKey* incident = ledger_.incident_keys.of_combination(elements, impaired_elements_);
+  if (incident == nullptr) incident = ledger_.incident_keys.of_event(group.root_fault);
+  for (const std::size_t s : services_by_group_[group.group_index]) {
+    const auto add = [&](IncidentRecord::Quantity quantity, double value) {
+      const bool is_per_group = quantity == lost_writes || quantity == data_losses;
+      if (value > 0 && (is_per_group || counted_incidents_.emplace(s, quantity).second)) {
+        ledger_.service_totals[s].incidents.push_back(
+            {incident, quantity, value, counting_.sampling_weight});
+      }
+    };
+    if (group.compiled->replication_measures->has_workload()) add(lost_writes, group.lost_writes);
+    add(data_losses, group.data_loss_count);
+    add(permanent_losses, group.is_unrecoverable ? 1.0 : 0.0);
+    add(recovery_point, recovery_point_s);
+  }
+}
+
 void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
-  const double lost_writes = std::exchange(group.lost_writes, 0.0);
-  const double data_losses = std::exchange(group.data_loss_count, 0.0);
+  const double lost_writes = group.lost_writes;
+  const double data_losses = group.data_loss_count;
   const std::size_t lost_writes_index = ledger_.impact_indexer.lost_writes_index(group.group_index);
   const std::size_t data_loss_index = ledger_.impact_indexer.data_loss_index(group.group_index);
   CutSet elements = elements_causing_loss(group);
@@ -152,6 +184,7 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
   if (cause_time == counting_.counted_cause_time && counting_.sampling_weight > 0) {
     ledger_.add_impact(lost_writes_index, counting_, lost_writes);
     ledger_.add_impact(data_loss_index, counting_, data_losses);
+    if (ledger_.records_incidents()) record_incident(group, elements, recovery_point_s);
     if (lost_writes > 0) {
       ledger_.group_losses[group.group_index].lost_writes_by_loss.push_back(
           {lost_writes, counting_.sampling_weight});
@@ -159,6 +192,7 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
           {recovery_point_s, counting_.sampling_weight});
     }
   }
+  group.lost_writes = group.data_loss_count = 0.0;
   const MeasureOptions& options = ledger_.measure_options;
   const bool is_all_lost = std::exchange(group.is_unrecoverable, false);
   if (options.objectives.rpo_writes &&
@@ -169,6 +203,7 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
 }
 
 void DataLossAttribution::end_instant(double t_s) {
+  counted_incidents_.clear();
   for (GroupLossState& group : groups_) {
     if (group.compiled->replication_measures->lost_writes != kNone<MeasureId>)
       record_impairment_overlaps(group, t_s);

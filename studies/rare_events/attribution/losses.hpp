@@ -8,6 +8,12 @@
 
 namespace nines {
 
+/// Adds the current write rates of `group`, from which the recovery point of a loss is computed.
+void record_write_rates(const CompiledGroup& group, const ObserverRunView& snapshot,
+                        WriteRateHistory& history);
+
+std::vector<std::vector<std::size_t>> top_level_services_by_group(const System& system);
+
 /// A loss is attributed to the oldest of several impaired members of its group. With fewer than
 /// two, replication streams, links, switches and failure domains count too. Writes can be lost long
 /// after two failures overlapped, when the later one ends; that loss is attributed to the earlier.
@@ -18,7 +24,6 @@ class DataLossAttribution {
 
   void reset_write_history(double t_s);
   void on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount);
-  /// Records the current write rates, from which the recovery point of a loss is computed.
   void update_write_rates(const ObserverRunView& snapshot);
   void begin_trunk(const ObserverRunView& snapshot);
   void copy_from(const DataLossAttribution& trunk);
@@ -49,6 +54,8 @@ class DataLossAttribution {
   bool is_ongoing(const ImpairmentOverlap& overlap) const;
   void record_impairment_overlaps(GroupLossState& group, double t_s) const;
   CutSet elements_causing_loss(const GroupLossState& group) const;
+  void record_incident(const GroupLossState& group, const CutSet& elements,
+                       double recovery_point_s);
   void count_loss(GroupLossState& group, double t_s);
 
   DowntimeAndLossLedger& ledger_;
@@ -56,6 +63,10 @@ class DataLossAttribution {
   const ImpairedElements& impaired_elements_;
   const RareDrawAftermathTracker& episodes_;
   std::vector<GroupLossState> groups_;
+  std::vector<std::vector<std::size_t>> services_by_group_ =
+      top_level_services_by_group(ledger_.system);
+  /// By service, in this instant. One event that hits several of its groups is one incident.
+  std::set<std::pair<std::size_t, IncidentRecord::Quantity>> counted_incidents_;
 };
 
 }  // namespace nines

@@ -63,7 +63,7 @@ void OutageAttribution::begin_trunk(const ObserverRunView& snapshot) {
         representative_of(i, ledger_.system.services) != i)
       continue;
     open_outage({.service = i, .start_s = snapshot.time_s, .cause = last_cause_by_service_[i]});
-    attribute_to_multiple_failures(open_outages_.back(), snapshot.state);
+    attribute_to_multiple_failures(open_outages_.back(), snapshot);
     attribute_to_single_failure(open_outages_.back());
     update_outage_totals(open_outages_.back(), snapshot);
   }
@@ -129,7 +129,7 @@ void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
   const bool may_have_cut_set = impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
   const auto update = [&](Outage& outage) {
     if (!outage.is_multi_failure && may_have_cut_set && !take_over_cause_of_parent(outage))
-      attribute_to_multiple_failures(outage, snapshot.state);
+      attribute_to_multiple_failures(outage, snapshot);
     attribute_to_single_failure(outage);
     update_outage_totals(outage, snapshot);
   };
@@ -237,8 +237,12 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
 }
 
 void OutageAttribution::attribute_to_multiple_failures(Outage& outage,
-                                                       const StateView& state_view) {
-  const CutSet elements = elements_causing_outage(outage, state_view);
+                                                       const ObserverRunView& snapshot) {
+  const CutSet elements = elements_causing_outage(outage, snapshot.state);
+  if (outage.combination == nullptr && elements.size() > 1 && ledger_.records_incidents()) {
+    outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
+    outage.combination_start_s = snapshot.time_s;
+  }
   if (ledger_.on_failure_set_found && !elements.empty())
     ledger_.on_failure_set_found(ImpactIndexer::downtime_index(outage.service), elements);
   const CauseTime cause_time = counting_.oldest_cause_time(elements, impaired_elements_);
@@ -294,6 +298,18 @@ double OutageAttribution::time_in_service_hours_s(double from_s, double to_s) co
   return hours ? hours->time_in_service_hours_s(from_s, to_s) : to_s - from_s;
 }
 
+void OutageAttribution::record_incident(const Outage& outage, double t_s,
+                                        IncidentRecord::Quantity quantity, double value) {
+  if (!ledger_.records_incidents() || ledger_.system.services[outage.service].parent_service_index)
+    return;
+  const IncidentKey* const incident =
+      outage.combination != nullptr && t_s > outage.combination_start_s
+          ? outage.combination
+          : ledger_.incident_keys.of_event(root_fault_of(ledger_.cause_finder, outage.cause));
+  ledger_.service_totals[outage.service].incidents.push_back(
+      {incident, quantity, value, counting_.sampling_weight, outage.is_censored});
+}
+
 void OutageAttribution::accumulate_downtime(Outage& outage, double t_s) {
   if (!outage.is_counted_by_this_run) return;
   WeightedServiceTotals& totals = ledger_.service_totals[outage.service];
@@ -305,6 +321,7 @@ void OutageAttribution::accumulate_downtime(Outage& outage, double t_s) {
   ledger_.add_impact(ImpactIndexer::downtime_index(outage.service), counting_, t_s - from_s);
   if (outage.awaited_incident_phase != 0)
     totals.downtime_by_crew_phase[outage.awaited_incident_phase] += weighted_s;
+  record_incident(outage, t_s, IncidentRecord::Quantity::downtime, t_s - from_s);
   totals.downtime_by_cause[outage.cause] += weighted_s;
   totals.service_hours_downtime_s +=
       counting_.sampling_weight * time_in_service_hours_s(from_s, t_s);
@@ -327,6 +344,7 @@ void OutageAttribution::end_outage(Outage& outage, double t_s) {
   if (outage.is_counted_by_this_run && outage.has_observed_start && counting_.sampling_weight > 0) {
     ledger_.service_totals[outage.service].outage_durations_s.push_back(
         {duration_s, counting_.sampling_weight, outage.is_censored});
+    record_incident(outage, t_s, IncidentRecord::Quantity::outage_length, duration_s);
   }
   if (ledger_.system.services[outage.service].parent_service_index) return;
   const ServiceObjectives objectives =

@@ -63,6 +63,8 @@ class OutageAttribution {
     bool is_counted_by_this_run = false;
     double counted_until_s = 0.0;  ///< downtime up to this time is in the ledger
     CutSetTracker cut_set_tracker = {};
+    const IncidentKey* combination = nullptr;  ///< null while one event explains the outage
+    double combination_start_s = 0.0;
   };
   /// The outages of one service since the warm-up ended, whatever their cause.
   struct ServiceOutageHistory {
@@ -74,10 +76,12 @@ class OutageAttribution {
   bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);
-  void attribute_to_multiple_failures(Outage& outage, const StateView& state_view);
+  void attribute_to_multiple_failures(Outage& outage, const ObserverRunView& snapshot);
   void attribute_to_single_failure(Outage& outage) const;
   void update_outage_totals(Outage& outage, const ObserverRunView& snapshot);
   void accumulate_downtime(Outage& outage, double t_s);
+  void record_incident(const Outage& outage, double t_s, IncidentRecord::Quantity quantity,
+                       double value);
   void end_outage(Outage& outage, double t_s);
   double time_in_service_hours_s(double from_s, double to_s) const;
 

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "studies/rare_events/estimates/histogram.hpp"
+#include "studies/rare_events/estimates/incident_sums.hpp"
 
 namespace nines {
 namespace {
@@ -181,6 +182,8 @@ void BranchSummarizer::end_run(std::uint32_t run, RunsSummary* summary) {
     ++summary->runs_by_statistical_batch[run % DurationsWithCensoring::kRunGroupCount];
     for (std::size_t s = 0; s < ledger_.impact_indexer.service_count; ++s) {
       add_outage_totals(ledger_, s, run / kRunsPerBlock, summary->services[s]);
+      add_incident_records(ledger_.service_totals[s].incidents,
+                           summary->services[s].extra_measure_sums);
       add_failed_request_totals(ledger_, s, summary->services[s]);
     }
     for (std::size_t g = 0; g < ledger_.impact_indexer.group_count; ++g) {

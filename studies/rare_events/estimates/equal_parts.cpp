@@ -18,9 +18,9 @@ void pair_ids(IdsByName& ids, const std::string& a, const std::string& b,
   }
 }
 
-void append_scaled(const std::vector<WeightedValue>& from, double share,
-                   std::vector<WeightedValue>& to) {
-  for (const WeightedValue& value : from) to.emplace_back(value).weight *= share;
+template <class Weighted>
+void append_scaled(const std::vector<Weighted>& from, double share, std::vector<Weighted>& to) {
+  for (const Weighted& value : from) to.emplace_back(value).weight *= share;
 }
 
 }  // namespace
@@ -107,6 +107,7 @@ void EqualParts::average_service(std::size_t service, DowntimeAndLossLedger& led
   for (const auto& [cut, down_s] : from.downtime_by_cut_set)
     to.downtime_by_cut_set[swap(cut)] += share * down_s;
   append_scaled(from.outage_durations_s, share, to.outage_durations_s);
+  append_scaled(from.incidents, share, to.incidents);
 }
 
 void EqualParts::average(DowntimeAndLossLedger& ledger) const {

@@ -115,6 +115,15 @@ std::optional<Quantiles> weighted_quantiles(const WeightedHistogram& histogram, 
   return Quantiles{quantile(0.50), quantile(0.95), quantile(0.99)};
 }
 
+TypicalAndBad typical_and_bad(const WeightedHistogram& histogram) {
+  const std::vector<CdfStep> cdf = cdf_without_block_group(histogram, kJackknifeGroupCount);
+  const auto quantile = [&](double probability) {
+    const double value = quantile_s(cdf, probability);
+    return value < start_of_bin_s(1) ? 0.0 : value;
+  };
+  return {quantile(0.5), quantile(1.0 - kToleratedMissShare)};
+}
+
 HistogramTail tail_above(const WeightedHistogram& histogram, double threshold) {
   HistogramTail tail;
   for (const auto& [key, sums] : histogram) {

@@ -22,6 +22,8 @@ void add_to_histogram(WeightedHistogram& histogram, std::uint32_t block,
 /// value.
 std::optional<Quantiles> weighted_quantiles(const WeightedHistogram& histogram, double confidence);
 
+TypicalAndBad typical_and_bad(const WeightedHistogram& histogram);
+
 /// Totals of the histogram's values above a threshold.
 struct HistogramTail {
   double weight = 0.0;

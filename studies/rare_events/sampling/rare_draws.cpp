@@ -15,7 +15,8 @@ namespace {
 // They can do more damage then, as an attack does while the backups are broken.
 constexpr std::uint64_t kForcingRateBoostFactor = 8;
 
-/// Returns the rate at which a pending event fires at `t_s`, given that it has not fired before.
+}  // namespace
+
 double hazard_per_s(const Model& model, const State& state, EventSourceId event, double t_s) {
   const Distribution& distribution =
       model.distribution(state.scheduled_events[index(event)].distribution);
@@ -25,8 +26,6 @@ double hazard_per_s(const Model& model, const State& state, EventSourceId event,
   const double step_s = 1e-6 * std::max(1.0, age_s);
   return speed * probability_of_ending_within(distribution, age_s, step_s) / step_s;
 }
-
-}  // namespace
 
 RareDrawSampler::RareDrawSampler(const Model& model, const RareEventSourceList& sources,
                                  const RarityAndBlameRules& rules,

@@ -15,6 +15,9 @@
 
 namespace nines {
 
+/// Returns the rate at which a pending event fires at `t_s`, given that it has not fired before.
+double hazard_per_s(const Model& model, const State& state, EventSourceId event, double t_s);
+
 struct RareDraw {
   std::uint32_t random_source = 0;
   double t_s = 0.0;

@@ -6,6 +6,7 @@
 
 #include "studies/report/run/text_sections.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -92,10 +93,13 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
   const char* const period = o.window_s ? "window" : "run";
   const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
   const bool is_doubtful = !is_shown(o, report.required_pass_fraction);
-  std::string out = labelled_line(
-      objective_kind_label(o), objective_requirement_text(o) + ": " +
-                                   (is_doubtful ? style.warning("NOT SHOWN")
-                                                : objective_status_text(o, status, period, style)));
+  std::string out =
+      labelled_line(objective_kind_label(o),
+                    objective_requirement_text(o) + ": " +
+                        (is_missed_only_on_rare_events(o, report.required_pass_fraction)
+                             ? style.bad("MISSED on some events")
+                         : is_doubtful ? style.warning("NOT SHOWN")
+                                       : objective_status_text(o, status, period, style)));
   if (is_doubtful) {
     out += labelled_line("", not_shown_reason(Localiser(Language::english), report.estimates, o,
                                               report.required_pass_fraction));
@@ -103,6 +107,8 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
   if (status == ObjectiveStatus::missed_by_requests)
     out += labelled_line("", "failed requests count unless the service sets serves_at_least");
   out += labelled_line("", objective_frequency_text(o, status, period, style));
+  if (o.event_verdict && !(is_doubtful && o.event_verdict->status == EventVerdict::Status::met))
+    out += labelled_line("", event_verdict_text(Localiser(Language::english), o));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
   return out;
 }

@@ -12,6 +12,7 @@
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/report/run/incident_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -134,6 +135,7 @@ Json service_json(const Estimates& estimates, std::size_t service) {
   }
   add_sampling_warnings(json, s.warnings);
   add_data_loss(json, service_data_loss(estimates, s));
+  add_incidents_json(json, s);
   if (!s.single_failures) return json;
   json["single_points"] = Json::array();
   for (const SimulatedSpof& point : s.single_failures->spofs)
@@ -166,6 +168,20 @@ Json error_budget_json(const ObjectiveEstimate& objective) {
   json["breach_probability"] = estimate_json(
       map_decreasing(objective.effective_met_probability(), [](double met) { return 1.0 - met; }));
   return json;
+}
+
+Json objective_estimate_json(const ObjectiveEstimate& o, double required_share) {
+  Json objective = {{"target", o.target}, {"met_probability", estimate_json(o.met_probability)}};
+  if (o.is_met_on_average) objective["met_on_average"] = *o.is_met_on_average;
+  if (o.met_probability_with_requests) {
+    objective["met_probability_counting_requests"] =
+        estimate_json(*o.met_probability_with_requests);
+  }
+  if (o.error_budget) objective["error_budget"] = error_budget_json(o);
+  objective["verdict"] = name_of(objective_status(o, required_share));
+  objective["strict_verdict"] = strict_verdict_name(o, required_share);
+  if (o.event_verdict) objective["single_events"] = event_verdict_json(o, required_share);
+  return objective;
 }
 
 Json input_uncertainty_json(const RunReportData& report) {
@@ -331,17 +347,8 @@ std::string report_json(const RunReportData& report) {
   if (report.exact_solution != nullptr) json["exact"] = exact_comparison_json(report);
   json["objectives"] = Json::object();
   for (const ObjectiveEstimate& o : report.estimates.objectives) {
-    Json& objective =
-        json["objectives"][key_of(o.kind) + (o.subject.empty() ? "" : ":" + o.subject)];
-    objective = {{"target", o.target}, {"met_probability", estimate_json(o.met_probability)}};
-    if (o.is_met_on_average) objective["met_on_average"] = *o.is_met_on_average;
-    if (o.met_probability_with_requests) {
-      objective["met_probability_counting_requests"] =
-          estimate_json(*o.met_probability_with_requests);
-    }
-    if (o.error_budget) objective["error_budget"] = error_budget_json(o);
-    objective["verdict"] = name_of(objective_status(o, report.required_pass_fraction));
-    objective["strict_verdict"] = strict_verdict_name(o, report.required_pass_fraction);
+    json["objectives"][key_with_subject(o)] =
+        objective_estimate_json(o, report.required_pass_fraction);
   }
   add_assumptions_json(json, estimates, report.required_pass_fraction);
   if (has_sampled_inputs) json["input_uncertainty"] = input_uncertainty_json(report);

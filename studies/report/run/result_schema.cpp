@@ -6,6 +6,7 @@
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/backtest_output.hpp"
+#include "studies/report/run/incident_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
 
@@ -89,6 +90,7 @@ Json run_schema_definitions() {
                   {"data_groups", kStringListSchema}};
   for (const char* key : {"lost_writes_per_year", "losses_per_year", "data_losses_per_year"})
     service[key] = with_description(estimate, find_measure(key)->help);
+  add_incident_schemas(service);
   Json group = {{"seldom_seen", warnings}};
   add_extra_measure_schemas(service, group, schema_properties_of_row(to_row(Estimate{})));
   return {{"estimate", object_schema_of(schema_properties_of_row(to_row(Estimate{})))},
@@ -105,6 +107,7 @@ Json run_schema_definitions() {
                                                    {"breach_probability", estimate}},
                                                   {{"allowed_downtime_s", kNumberType}})},
                 {"verdict", kStringType},
+                {"single_events", event_verdict_schema()},
                 {"strict_verdict", with_description({{"enum", {"met", "missed", "not_shown"}}},
                                                     "Verdict of --check --strict")}})}};
 }

@@ -9,6 +9,8 @@
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -112,6 +114,17 @@ std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
     found.push_back({regression_name(d),
                      fmt::format("{} is worse in {}: {}", name, measure_label_markdown(d, basis),
                                  before_and_after_text(d, basis))});
+  }
+  const Localiser english(Language::english);
+  for (const IncidentChanges& changes : design.incident_changes) {
+    if (!is_worse_in_permanent_loss(changes, tolerance)) continue;
+    const std::string when =
+        changes.newly_permanent
+            ? "on " + markdown_code_span(incident_label(english, *changes.newly_permanent))
+            : "more often: " + frequency_text(english, {}, changes.permanent_losses->second.value);
+    found.push_back({"permanent-loss:" + changes.service,
+                     fmt::format("in {}, {} loses its data for good {}", name,
+                                 markdown_code_span(changes.service), when)});
   }
   return found;
 }

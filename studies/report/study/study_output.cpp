@@ -15,6 +15,7 @@
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/study/incident_changes.hpp"
 
 namespace nines::report {
 namespace {
@@ -562,7 +563,7 @@ std::string comparison_text(const Comparison& comparison,
     out += fmt::format("{} is invalid: {}\n\n", skipped_design.name, skipped_design.reason);
   }
   out += style.bold("Differences from " + comparison.designs.front().name) + "\n";
-  out += differences.render(style, 2) + "\n";
+  out += differences.render(style, 2) + "\n" + incident_changes_text(comparison, style);
   SummaryLines assumed;
   for (const ComparedDesign& design : comparison.designs) {
     const std::string text = assumed_text(Localiser(Language::english), design.estimates);

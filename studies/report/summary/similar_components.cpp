@@ -6,9 +6,7 @@
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::report {
-namespace {
 
-/// Replaces each number in a name with "*": "rack-2-host-14" becomes "rack-*-host-*".
 std::string replace_numbers_with_wildcard(const std::string& name) {
   std::string pattern;
   for (const char c : name) {
@@ -17,8 +15,6 @@ std::string replace_numbers_with_wildcard(const std::string& name) {
   }
   return pattern;
 }
-
-}  // namespace
 
 std::string failure_mode_word(const Localiser& i18n, const std::string& category) {
   return i18n.in_context("failure mode")(category.c_str());

@@ -9,6 +9,9 @@
 
 namespace nines::report {
 
+/// Replaces each number in a name with "*": "rack-2-host-14" becomes "rack-*-host-*".
+std::string replace_numbers_with_wildcard(const std::string& name);
+
 /// Translates the common names of failure modes. Other names are the user's and stay as written.
 std::string failure_mode_word(const Localiser& i18n, const std::string& category);
 

@@ -5,6 +5,7 @@
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {
@@ -81,6 +82,10 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
   const Localiser& i18n = context.i18n;
   const std::optional<double> required_share = context.options.required_pass_fraction;
   const double required = context.required_share();
+  if (is_missed_only_on_rare_events(o, required)) {
+    const std::string yearly = is_shown(o, required) ? "; " + met_in_text(context, o) : "";
+    return {{}, event_verdict_text(i18n, o) + yearly, SummaryTone::bad};
+  }
   if (!is_shown(o, required)) {
     return {{},
             i18n("NOT SHOWN: {}", not_shown_reason(i18n, context.report.estimates, o, required)),
@@ -112,6 +117,8 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
     case ObjectiveStatus::met:
       break;
   }
+  if (o.event_verdict && o.event_verdict->status == EventVerdict::Status::not_shown)
+    return {{}, event_verdict_text(i18n, o) + "; " + met_in_text(context, o), SummaryTone::warning};
   const bool is_reliably_met = miss_share < kNegligibleMissShare && o.met_probability.low >= 0.95;
   return {{}, met_in_text(context, o), is_reliably_met ? SummaryTone::good : SummaryTone::warning};
 }
@@ -196,7 +203,8 @@ std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext
 ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
   const SummaryLine line = verdict_and_probability(context, o);
   return {objective_label(context.i18n, o), line.text, line.tone,
-          is_shown(o, context.required_share())};
+          is_shown(o, context.required_share()) ||
+              is_missed_only_on_rare_events(o, context.required_share())};
 }
 
 SummaryLines verdict_lines(const SummaryContext& context) {

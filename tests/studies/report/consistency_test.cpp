@@ -158,8 +158,10 @@ struct RenderedOutputs {
 
 void expect_same_objectives(const report::RunReportData& report, const RenderedOutputs& outputs) {
   bool any_missed = false;
-  for (const auto& objective : outputs.json.at("objectives"))
+  for (const auto& objective : outputs.json.at("objectives")) {
+    any_missed |= objective.value("/single_events/verdict"_json_pointer, "") == "missed";
     any_missed |= objective.at("verdict") != "met" && objective.at("strict_verdict") != "not_shown";
+  }
   EXPECT_EQ(has_substring(outputs.summary, "MISSED"), any_missed) << outputs.summary;
   EXPECT_EQ(std::regex_search(outputs.details, std::regex("(SLO|RTO|RPO|experiments) .*: MISSED")),
             any_missed)

@@ -1,0 +1,71 @@
+// An incident is one kind of event, with what it does to one service. ../incidents estimates them.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/statistics/confidence_interval.hpp"
+#include "models/compiled/cause.hpp"
+#include "models/measures/objectives.hpp"
+
+namespace nines {
+
+/// An event misses an RTO or RPO if a larger share of its occurrences does.
+inline constexpr double kToleratedMissShare = 0.1;
+
+/// The median of an amount, and what one occurrence in ten exceeds. Infinite if censored.
+struct TypicalAndBad {
+  double typical = 0.0;
+  double bad = 0.0;
+};
+
+/// A disruption, or a failure mode of any `count` of some equal components.
+struct IncidentEvent {
+  Cause cause;                               ///< of the first such component
+  std::vector<std::string> components = {};  ///< empty for a disruption
+  std::size_t count = 1;
+};
+
+/// Tells apart equal components of which only some are needed, such as a primary and its replicas.
+enum class IncidentRole : unsigned char { any, active, standby };
+
+struct Incident {
+  std::vector<IncidentEvent> events;
+  IncidentRole role = IncidentRole::any;
+  /// Of a single event, all occurrences count; of a combination, only those that do harm.
+  Estimate per_year = {};
+  TypicalAndBad outage_s = {};  ///< the longest outage of an occurrence
+  TypicalAndBad recovery_point_s = {};
+  double permanent_share = 0.0;  ///< of the occurrences, those that lose all data for good
+
+  // Its parts of the yearly figures. What needs a second failure counts for the combination.
+  double downtime_per_year_s = 0.0;
+  double lost_writes_per_year = 0.0;
+  double permanent_losses_per_year = 0.0;
+
+  /// By RTO and RPO: the share of the occurrences that miss it. Empty for a combination.
+  std::map<ObjectiveKind, Estimate> miss_shares = {};
+  /// The verdict on the RTO would differ if an exponential repair time always took its mean.
+  bool is_decided_by_repair_distribution = false;
+
+  bool is_combination() const { return events.size() > 1 || events.front().count > 1; }
+};
+
+struct IncidentTable {
+  std::vector<Incident> rows;  ///< worst first
+  // What no row explains.
+  double other_downtime_per_year_s = 0.0;
+  double other_lost_writes_per_year = 0.0;
+};
+
+/// The verdict on an RTO or RPO over all single events, however rare.
+struct EventVerdict {
+  enum class Status : unsigned char { met, not_shown, missed };
+  Status status = Status::met;
+  /// Unset if all events meet the objective, or if there were too few trials.
+  std::optional<Incident> worst = {};
+};
+
+}  // namespace nines

@@ -1,0 +1,107 @@
+// An event trial forks an ordinary run, lets one event happen, and follows it until the system has
+// recovered. All else goes on as usual, so it may find a broken standby or meet another failure.
+//
+// In this folder, single_events.hpp chooses the trials, and table.hpp turns them into incidents.
+#pragma once
+
+#include <map>
+
+#include "models/measures/write_history.hpp"
+#include "studies/rare_events/attribution/incident_log.hpp"
+
+namespace nines {
+
+/// What one occurrence of an event did to one service.
+struct EventImpact {
+  double downtime_s = 0.0;
+  double longest_outage_s = 0.0;
+  bool is_still_down = false;  ///< when the trial gave up
+  double lost_writes = 0.0;
+  double recovery_point_s = 0.0;
+  bool is_permanent_loss = false;
+};
+
+/// A run that is simulated instant by instant, with the outages and losses of the latest.
+class ObservedRun final : Observer {
+ public:
+  struct AvailabilityChange {
+    std::size_t service = 0;
+    bool is_up = false;
+    EventSourceId root_cause{};
+  };
+  struct Loss {
+    std::size_t group = 0;
+    double writes = 0.0;
+    bool is_permanent = false;
+    EventSourceId root_cause{};
+  };
+
+  ObservedRun(const System& system, const SimulatorOptions& options);
+  void begin(std::uint32_t run);
+  void fork_from(const ObservedRun& other, std::uint64_t seed);
+  /// Returns false if no event comes before `until_s`.
+  bool step(double until_s);
+  double now_s() const { return simulator.current_state().now_s; }
+
+ private:
+  void on_signal_change(const ObserverRunView&, SignalId, bool, EventSourceId) override;
+  void on_reward(const ObserverRunView&, MeasureId, double) override;
+  void record_all_write_rates();
+
+  const System& system_;
+  std::multimap<SignalId, std::size_t> services_by_signal_;
+  std::map<MeasureId, std::size_t> group_by_measure_;
+
+ public:
+  std::vector<AvailabilityChange> changes;
+  std::vector<Loss> losses;
+  std::map<std::size_t, WriteRateHistory> write_history_by_group;
+  Simulator simulator;
+};
+
+class EventTrial final : DrawHook {
+ public:
+  enum class Repair : unsigned char { as_drawn, takes_its_mean };
+  using Impacts = std::map<std::size_t, EventImpact>;  ///< by top-level service, if it is harmed
+
+  EventTrial(const System& system, const RareEventSourceList& sources, const EventKinds& kinds,
+             const SimulatorOptions& options);
+  /// Lets `event`, which must be pending in `trunk`, happen now.
+  Impacts run(const ObservedRun& trunk, EventSourceId event, std::uint64_t seed, Repair repair);
+  std::uint64_t event_count() const { return branch_.simulator.event_count(); }
+
+ private:
+  double override_duration_s(const DrawContext&, DistributionId, double drawn_s) override;
+  std::size_t override_choice(const DrawContext&, ReactionId, std::span<const double>,
+                              std::size_t drawn) override {
+    return drawn;
+  }
+  void on_event_begin(double now_s, EventSourceId source) override;
+  bool is_own(EventSourceId root_cause) const;
+  bool is_own_outage(const ObservedRun::AvailabilityChange& change);
+  void record_instant();
+  void end_outage(std::size_t service, double until_s);
+  void add_loss(const ObservedRun::Loss& loss);
+  bool has_failed_mode() const;
+  bool has_recovery_timer(const State& before) const;
+  void give_up(double end_s);
+
+  const System& system_;
+  const Model& model_;
+  const RareEventSourceList& sources_;
+  const EventKinds& kinds_;
+  std::vector<std::vector<std::size_t>> services_by_group_;
+  ObservedRun branch_;
+  CutFinder cut_finder_;
+
+  // State of the current trial.
+  EventSourceId event_{};
+  Repair repair_{};
+  int occurrences_ = 0;
+  bool is_own_instant_ = false;
+  std::vector<FailureModeId> failed_modes_;  ///< by the event, at once or later
+  std::map<std::size_t, double> down_since_s_;
+  Impacts impacts_;
+};
+
+}  // namespace nines

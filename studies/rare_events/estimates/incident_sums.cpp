@@ -1,0 +1,74 @@
+#include "studies/rare_events/estimates/incident_sums.hpp"
+
+#include <array>
+#include <iterator>
+#include <sstream>
+
+#include <fmt/ranges.h>
+
+namespace nines {
+namespace {
+
+// Each is followed by the numbers of an `IncidentKey`.
+constexpr std::string_view kIncidentTotalsPrefix = "incident_totals ";
+constexpr std::string_view kIncidentOutagesPrefix = "incident_outages ";
+constexpr std::string_view kIncidentLossesPrefix = "incident_losses ";
+
+}  // namespace
+
+BivariateRunSums IncidentSums::total(IncidentRecord::Quantity quantity) const {
+  const auto found = totals.find(static_cast<std::uint32_t>(quantity));
+  return found == totals.end() ? BivariateRunSums{} : found->second;
+}
+
+void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums& sums) {
+  using enum IncidentRecord::Quantity;
+  const auto entry = [&](std::string_view prefix, const IncidentKey* key) {
+    return &sums[fmt::format("{}{}", prefix, fmt::join(*key, " "))];
+  };
+  struct RunTotals {
+    std::array<double, static_cast<std::size_t>(recovery_point) + 1> by_quantity{};
+    WeightedHistogram* outages = nullptr;
+    WeightedHistogram* losses = nullptr;
+  };
+  std::map<const IncidentKey*, RunTotals> by_incident;
+  double permanent = 0.0;
+  double of_all_replicas = 0.0;
+  for (const auto& [incident, quantity, value, weight, is_censored] : records) {
+    RunTotals& run = by_incident[incident];
+    const bool is_outage = quantity == outage_length;
+    const bool is_sample = is_outage || quantity == recovery_point;
+    run.by_quantity[static_cast<std::size_t>(quantity)] += is_sample ? weight : weight * value;
+    if (quantity == permanent_losses) permanent += weight * value;
+    if (quantity == data_losses) of_all_replicas += weight * value;
+    if (!is_sample) continue;
+    WeightedHistogram*& histogram = is_outage ? run.outages : run.losses;
+    if (histogram == nullptr)
+      histogram = entry(is_outage ? kIncidentOutagesPrefix : kIncidentLossesPrefix, incident);
+    add_to_histogram(*histogram, 0, {value, weight, is_censored});
+  }
+  for (const auto& [incident, run] : by_incident) {
+    auto& totals = *entry(kIncidentTotalsPrefix, incident);
+    for (std::uint32_t q = 0; q < run.by_quantity.size(); ++q) {
+      if (run.by_quantity[q] > 0) totals[q].add(run.by_quantity[q], 0.0);
+    }
+  }
+  if (permanent + of_all_replicas > 0) sums[kPermanentLossesKey][0].add(permanent, of_all_replicas);
+}
+
+std::map<IncidentKey, IncidentSums> read_incident_sums(const KeyedSums& sums) {
+  std::map<IncidentKey, IncidentSums> incidents;
+  for (const auto& [prefix, member] :
+       {std::pair(kIncidentTotalsPrefix, &IncidentSums::totals),
+        std::pair(kIncidentOutagesPrefix, &IncidentSums::outage_lengths_s),
+        std::pair(kIncidentLossesPrefix, &IncidentSums::recovery_points_s)}) {
+    for (const auto& [key, values] : sums) {
+      if (!key.starts_with(prefix)) continue;
+      std::istringstream numbers(key.substr(prefix.size()));
+      incidents[IncidentKey(std::istream_iterator<std::uint32_t>(numbers), {})].*member = values;
+    }
+  }
+  return incidents;
+}
+
+}  // namespace nines

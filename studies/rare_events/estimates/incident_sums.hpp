@@ -1,0 +1,24 @@
+// The sums of a service's incidents over runs of rare-event sampling, as its blocks hold them.
+#pragma once
+
+#include "studies/rare_events/estimates/histogram.hpp"
+
+namespace nines {
+
+/// Key in `extra_measure_sums`: x is a run's permanent losses, and y its losses of all replicas.
+inline constexpr const char* kPermanentLossesKey = "permanent_losses";
+
+struct IncidentSums {
+  /// Totals by `IncidentRecord::Quantity`. Lengths and recovery points are counted, not added.
+  std::map<std::uint32_t, BivariateRunSums> totals;
+  WeightedHistogram outage_lengths_s;
+  WeightedHistogram recovery_points_s;
+
+  BivariateRunSums total(IncidentRecord::Quantity quantity) const;
+};
+
+/// Adds the records of one run.
+void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums& sums);
+std::map<IncidentKey, IncidentSums> read_incident_sums(const KeyedSums& sums);
+
+}  // namespace nines

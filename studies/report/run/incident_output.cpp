@@ -1,0 +1,140 @@
+#include "studies/report/run/incident_output.hpp"
+
+#include "engine/base/lists.hpp"
+#include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/objectives.hpp"
+#include "studies/report/format/json_fields.hpp"
+#include "studies/report/format/schema_builders.hpp"
+#include "studies/report/summary/incident_text.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxIncidentsInDetails = 12;
+
+Json incident_json(const Incident& row) {
+  constexpr std::array kRoles{"any", "active", "standby"};
+  const auto spread = [](const TypicalAndBad& amount) {
+    return Json{{"p50", Json::finite_or_null(amount.typical)},
+                {"p90", Json::finite_or_null(amount.bad)}};
+  };
+  Json events = Json::array();
+  for (const IncidentEvent& event : row.events) {
+    events.push_back(
+        {{"cause", key_of(event.cause)}, {"components", event.components}, {"count", event.count}});
+  }
+  Json misses = Json::object();
+  for (const auto& [objective, share] : row.miss_shares)
+    misses[key_of(objective)] = estimate_json(share);
+  return {{"label", incident_label(Localiser(Language::english), row)},
+          {"events", events},
+          {"role", kRoles.at(static_cast<std::size_t>(row.role))},
+          {"frequency", estimate_json(row.per_year)},
+          {"outage_s", spread(row.outage_s)},
+          {"recovery_point_s", spread(row.recovery_point_s)},
+          {"permanent_share", row.permanent_share},
+          {"yearly",
+           {{"downtime_s", row.downtime_per_year_s},
+            {"lost_writes", row.lost_writes_per_year},
+            {"permanent_losses", row.permanent_losses_per_year}}},
+          {"miss_shares", misses},
+          {"repair_distribution_decides", row.is_decided_by_repair_distribution}};
+}
+
+}  // namespace
+
+void add_incidents_json(Json& service_json, const ServiceEstimates& service) {
+  if (const auto& losses = service.permanent_losses_per_year) {
+    service_json["permanent_loss"] = {
+        {"frequency", estimate_json(*losses)},
+        {"durability_nines", estimate_json(map_decreasing(*losses, durability_nines))}};
+  }
+  if (!service.incidents) return;
+  service_json["incidents"] = Json::array();
+  for (const Incident& row : service.incidents->rows)
+    service_json["incidents"].push_back(incident_json(row));
+  service_json["other_incidents"] = {
+      {"downtime_s", service.incidents->other_downtime_per_year_s},
+      {"lost_writes", service.incidents->other_lost_writes_per_year}};
+}
+
+void add_incident_schemas(Json& service_properties) {
+  const Json estimate = schema_ref("estimate");
+  const Json frequency = with_description(estimate, "Occurrences per year");
+  const Json spread = object_schema_of(
+      {{"p50", with_description(kNumberOrNullType, "Median; null: longer than was simulated")},
+       {"p90", with_description(kNumberOrNullType, "What one occurrence in ten exceeds")}});
+  const Json yearly = object_schema_of(
+      {{"downtime_s", with_description(kNumberType, "Downtime per year")},
+       {"lost_writes", with_description(kNumberType, "Lost writes per year")}},
+      {{"permanent_losses", with_description(kNumberType, "Permanent losses per year")}});
+  const Json event = object_schema_of(
+      {{"cause",
+        with_description(kStringType, "The disruption, or the first component's failure mode")},
+       {"components", with_description(array_schema_of(kStringType), "The equal components")},
+       {"count", with_description(kUnsignedType, "How many of them fail")}});
+  const Json incident = object_schema_of(
+      {{"label", with_description(kStringType, "The incident in words, which may change")},
+       {"events", with_description(array_schema_of(event), "One event, or several that overlap")},
+       {"role",
+        with_description({{"enum", {"any", "active", "standby"}}}, "Role of the failed component")},
+       {"frequency", frequency},
+       {"outage_s", with_description(spread, "Longest outage of an occurrence")},
+       {"recovery_point_s", with_description(spread, "Age of the oldest lost write")},
+       {"permanent_share",
+        with_description(kNumberType, "Share of occurrences that lose all data for good")},
+       {"yearly", with_description(yearly, "Its parts of the service's yearly figures")},
+       {"miss_shares", with_description(map_schema_of(estimate),
+                                        "By RTO and RPO: share of occurrences that miss it")},
+       {"repair_distribution_decides",
+        with_description(kBooleanType,
+                         "A constant repair time would change the verdict on the RTO")}});
+  service_properties["incidents"] =
+      with_description(array_schema_of(incident), "The kinds of event that do harm, worst first");
+  service_properties["other_incidents"] =
+      with_description(yearly, "What no listed incident explains");
+  service_properties["permanent_loss"] = with_description(
+      object_schema_of(
+          {{"frequency", frequency},
+           {"durability_nines",
+            with_description(estimate, "Nines of the probability of a year without it")}}),
+      "Loss of all replicas and backups of some data");
+}
+
+Json event_verdict_json(const ObjectiveEstimate& objective, double required_share) {
+  EventVerdict verdict = *objective.event_verdict;
+  if (!is_shown(objective, required_share))
+    verdict.status = std::max(verdict.status, EventVerdict::Status::not_shown);
+  constexpr std::array kStatuses{"met", "not_shown", "missed"};
+  Json json = {{"verdict", kStatuses.at(static_cast<std::size_t>(verdict.status))}};
+  if (verdict.worst) json["worst"] = incident_label(Localiser(Language::english), *verdict.worst);
+  return json;
+}
+
+Json event_verdict_schema() {
+  return with_description(
+      object_schema_of(
+          {{"verdict",
+            with_description({{"enum", {"met", "missed", "not_shown"}}},
+                             "missed: over a tenth of some event's occurrences miss it")}},
+          {{"worst", with_description(kStringType, "Label of the worst such incident")}}),
+      "Verdict on an RTO or RPO for each single event, however rare");
+}
+
+std::string incident_details_text(const ServiceEstimates& service, const AnsiStyle& style) {
+  const Localiser i18n(Language::english);
+  std::string out;
+  if (service.incidents && !service.incidents->rows.empty()) {
+    const std::vector<Incident>& rows = service.incidents->rows;
+    const auto shown = first_n(rows, kMaxIncidentsInDetails);
+    out += style.heading("incidents", "  worst first");
+    for (const std::string& line : incident_table_lines(i18n, {shown.begin(), shown.end()}))
+      out += "  " + line + "\n";
+    out += style.and_n_more_line(rows.size(), kMaxIncidentsInDetails, "; --json lists all");
+  }
+  if (service.permanent_losses_per_year)
+    out += "\n" + labelled_line("permanent loss", permanent_loss_text(i18n, service));
+  return out;
+}
+
+}  // namespace nines::report
