@@ -42,7 +42,7 @@ class IncidentTableBuilder {
 
   void add_branches(const RunsSummary& branches, std::size_t service, double confidence) {
     using enum IncidentRecord::Quantity;
-    sums_ = read_incident_sums(branches.services[service].extra_measure_sums);
+    sums_ = read_incident_sums(branches, service);
     for (const auto& [key, sums] : sums_) {
       const BivariateRunSums count =
           std::ranges::max(std::array{sums.total(outage_length), sums.total(recovery_point),

@@ -2,6 +2,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
+#include "studies/rare_events/estimates/incident_sums.hpp"
 #include "topologies/compiling/parts.hpp"
 #include "topologies/document/relations.hpp"
 
@@ -127,7 +128,10 @@ void EqualParts::average(DowntimeAndLossLedger& ledger) const {
 void EqualParts::copy_to_members(const System& system, RunsSummary& block) const {
   auto by_size = block.services.front().extra_measure_sums.extract(kImpactBySizeKey);
   for (const auto& [group, member] : groups_) block.groups[group] = block.groups[member.first];
+  std::map<std::size_t, KeyedSums> incidents;
   for (const auto& entry : swaps_by_service_) {
+    if (class_of(entry.first).first == entry.first)
+      incidents[entry.first] = extract_incident_sums(entry.first, block);
     ServiceSummary& sums = block.services[entry.first] =
         block.services[class_of(entry.first).first];
     const auto rename = [&](auto& by_cause) {
@@ -139,6 +143,7 @@ void EqualParts::copy_to_members(const System& system, RunsSummary& block) const
     if (sums.extra_measure_sums.contains(kFailedRequestsByCause))
       rename(sums.extra_measure_sums[kFailedRequestsByCause]);
   }
+  for (auto& [first, sums] : incidents) block.services[first].extra_measure_sums.merge(sums);
   const auto copy_sizes = [&](std::size_t from, std::size_t to) {
     if (by_size.empty()) return;
     const auto key_of = [](std::size_t impact) {

@@ -13,6 +13,8 @@ namespace {
 constexpr std::string_view kIncidentTotalsPrefix = "incident_totals ";
 constexpr std::string_view kIncidentOutagesPrefix = "incident_outages ";
 constexpr std::string_view kIncidentLossesPrefix = "incident_losses ";
+// Its only sub-key is the service that holds the incidents.
+constexpr const char* kSharedIncidentsKey = "shares_incidents_of";
 
 }  // namespace
 
@@ -56,7 +58,22 @@ void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums&
   if (permanent + of_all_replicas > 0) sums[kPermanentLossesKey][0].add(permanent, of_all_replicas);
 }
 
-std::map<IncidentKey, IncidentSums> read_incident_sums(const KeyedSums& sums) {
+KeyedSums extract_incident_sums(std::size_t service, RunsSummary& block) {
+  KeyedSums& sums = block.services[service].extra_measure_sums;
+  KeyedSums incidents;
+  for (const auto prefix : {kIncidentTotalsPrefix, kIncidentOutagesPrefix, kIncidentLossesPrefix}) {
+    auto it = sums.lower_bound(std::string(prefix));
+    while (it != sums.end() && it->first.starts_with(prefix)) incidents.insert(sums.extract(it++));
+  }
+  sums[kSharedIncidentsKey][static_cast<std::uint32_t>(service)].add(1.0, 0.0);
+  return incidents;
+}
+
+std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branches,
+                                                       std::size_t service) {
+  const KeyedSums& own = branches.services[service].extra_measure_sums;
+  if (own.contains(kSharedIncidentsKey)) service = own.at(kSharedIncidentsKey).begin()->first;
+  const KeyedSums& sums = branches.services[service].extra_measure_sums;
   std::map<IncidentKey, IncidentSums> incidents;
   for (const auto& [prefix, member] :
        {std::pair(kIncidentTotalsPrefix, &IncidentSums::totals),

@@ -19,6 +19,10 @@ struct IncidentSums {
 
 /// Adds the records of one run.
 void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums& sums);
-std::map<IncidentKey, IncidentSums> read_incident_sums(const KeyedSums& sums);
+/// Takes the incidents out of the sums of `service`, and leaves a reference to it. Equal services
+/// that copy those sums then share its incidents, which are large.
+KeyedSums extract_incident_sums(std::size_t service, RunsSummary& block);
+std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branches,
+                                                       std::size_t service);
 
 }  // namespace nines
