@@ -26,54 +26,64 @@ services: {site: {from: users, through: [web, data], workload: {reads: 1000/s}}}
   EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 181 * 60.0 / 100, 10.0);
 }
 
-/// Returns the downtime per year of a service that needs `pool`, which is a group of `servers`.
-Estimate pool_downtime_s(const std::string& servers, const std::string& pool_keys,
-                         const std::string& domains = "") {
-  return simulate_by_default(fmt::format(R"(nines: 1
+/// Returns a topology whose service needs `pool`, which is a group of `servers`.
+std::string pool_yaml(const std::string& servers, const std::string& pool_keys,
+                      const std::string& domains = "") {
+  return fmt::format(R"(nines: 1
 components: {{users: {{kind: client}}, {}}}
 groups: {{pool: {{policy: active_active, members: s-*, detection: perfect{}}}}}
 services: {{site: {{from: users, through: pool}}}}
 {}
 )",
-                                         servers, pool_keys, domains))
-      .estimates.services[0]
-      .downtime_per_year_s;
+                     servers, pool_keys, domains);
 }
 
-void expect_precise(const Estimate& e, double exact) {
-  expect_agrees(e, exact, "downtime");
-  EXPECT_LT(relative_half_width(e), 0.3);
+/// Checks the yearly downtime of the first services, and returns the default run's estimates.
+/// That run stops at ±10 %. If `expect_agrees` needs more, it judges a longer run.
+std::vector<ServiceEstimates> expect_downtimes_s(const std::string& yaml,
+                                                 const std::vector<double>& exact_s) {
+  const double needed_precision = quick_or_long(0.07, 0.035);
+  auto by_default = simulate_by_default(yaml).estimates.services;
+  auto precise = by_default;
+  for (std::size_t s = 0; s < exact_s.size(); ++s) {
+    const Estimate& downtime_s = by_default[s].downtime_per_year_s;
+    EXPECT_NEAR(downtime_s.value, exact_s[s], 5 * standard_error(downtime_s));
+    EXPECT_LT(relative_half_width(downtime_s), 0.3);
+    if (relative_half_width(precise[s].downtime_per_year_s) > needed_precision)
+      precise = simulate_by_default(yaml, 1, needed_precision).estimates.services;
+    expect_agrees(precise[s].downtime_per_year_s, exact_s[s], "downtime");
+  }
+  return by_default;
 }
 
 // The exact values are binomial sums, averaged over a first year.
 TEST(LargePool, IsDownOnceAnySevenOfTwoHundredAre) {
-  expect_precise(pool_downtime_s("'s-[1..200]': {kind: node, failures: {crash: {mttf: 30d, mttr: "
-                                 "5min}, hardware: {mttf: 3y, mttr: 3d}}}",
-                                 ", min_healthy: 194"),
-                 66.0);
+  expect_downtimes_s(pool_yaml("'s-[1..200]': {kind: node, failures: {crash: {mttf: 30d, mttr: "
+                               "5min}, hardware: {mttf: 3y, mttr: 3d}}}",
+                               ", min_healthy: 194"),
+                     {66.0});
 }
 
 TEST(LargePool, IsDownOnceAZoneAndSixOtherServersAre) {
-  expect_precise(
-      pool_downtime_s(
+  expect_downtimes_s(
+      pool_yaml(
           "'s-[1..90]': {kind: node, domain: {spread: z-*}, failures: {f: {mttf: 1y, mttr: 5d}}}",
           ", min_healthy: 55", "domains: {'z-[1..3]': {failures: {f: {mttf: 10y, mttr: 2h}}}}"),
-      0.3906);
+      {0.3906});
 }
 
 TEST(LargePool, NeedsSixQuickRepairsToOverlapDuringASlowOne) {
-  expect_agrees(pool_downtime_s("s-odd: {kind: node, failures: {f: {mttf: 1000h, mttr: 200h}}}, "
-                                "'s-[1..350]': {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}",
-                                ", min_healthy: 345"),
-                0.001763, "downtime");
+  expect_downtimes_s(pool_yaml("s-odd: {kind: node, failures: {f: {mttf: 1000h, mttr: 200h}}}, "
+                               "'s-[1..350]': {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}",
+                               ", min_healthy: 345"),
+                     {0.001763});
 }
 
 TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {
-  expect_precise(
-      pool_downtime_s(
-          "'s-[1..2]': {kind: node, domain: {spread: room-*}, restart: 6h, failures: {}}", "",
-          "domains: {'room-[1..2]': {failures: {power: {mttf: 10y, mttr: 1min}}}}"),
-      std::pow(361 * 60.0 / 10, 2) / kYear_s);
+  expect_downtimes_s(
+      pool_yaml("'s-[1..2]': {kind: node, domain: {spread: room-*}, restart: 6h, failures: {}}", "",
+                "domains: {'room-[1..2]': {failures: {power: {mttf: 10y, mttr: 1min}}}}"),
+      {std::pow(361 * 60.0 / 10, 2) / kYear_s});
 }
 
 TEST(EqualServices, ShareTheirFiguresButNotTheirCausesNorWithAnOddOne) {
@@ -85,11 +95,10 @@ TEST(EqualServices, ShareTheirFiguresButNotTheirCausesNorWithAnOddOne) {
     groups += fmt::format("  t{0}: {{policy: active_active, members: t{0}-*}}\n", i);
     services += fmt::format("  s{0}: {{from: users, through: t{0}}}\n", i);
   }
-  const auto all = simulate_by_default("nines: 1\ncomponents:\n  users: {kind: client}\n" +
-                                       components + "groups:\n" + groups + "services:\n" + services)
-                       .estimates.services;
-  expect_precise(all[0].downtime_per_year_s, 0.73);
-  expect_precise(all[1].downtime_per_year_s, 4 * 0.73);
+  const auto all =
+      expect_downtimes_s("nines: 1\ncomponents:\n  users: {kind: client}\n" + components +
+                             "groups:\n" + groups + "services:\n" + services,
+                         {0.73, 4 * 0.73});
   EXPECT_EQ(all[124].downtime_per_year_s.value, all[0].downtime_per_year_s.value);
   EXPECT_EQ(all[124].downtime_by_cut_set.at(0).causes.at(0).subject, "t124-1");
 }

@@ -55,11 +55,13 @@ components:
   }
 };
 
-inline CampaignResult simulate_by_default(const std::string& yaml, std::uint64_t seed = 1) {
+inline CampaignResult simulate_by_default(const std::string& yaml, std::uint64_t seed = 1,
+                                          std::optional<double> precision = {}) {
   const LazilyCompiledTopology topology(topology_from_yaml(yaml));
   Campaign campaign = default_campaign(topology);
   campaign.sampling = Sampling::as_needed;
   campaign.seed = seed;
+  campaign.precision = precision;
   return simulate(topology, campaign);
 }
 
