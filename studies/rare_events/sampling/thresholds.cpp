@@ -136,8 +136,12 @@ double ThresholdForcer::failure_probability(std::uint32_t mode, double within_s)
   const State& state = branch_.current_state();
   return probability_of_ending_within(
       model_.distribution(state.scheduled_events[mode].distribution),
-      age_at_s(model_, state, EventSourceId(mode), state.now_s),
-      within_s * state.clock_speeds[mode]);
+      age_at_s(model_, state, EventSourceId(mode), state.now_s), within_s);
+}
+
+double ThresholdForcer::failure_probability_in_cell(std::uint32_t mode, double cell) const {
+  return failure_probability(mode, (cell + 1.0) * cell_s_) -
+         failure_probability(mode, cell * cell_s_);
 }
 
 void ThresholdForcer::add_candidates(const FailureSets::Threshold& threshold, std::size_t term) {
@@ -147,6 +151,12 @@ void ThresholdForcer::add_candidates(const FailureSets::Threshold& threshold, st
   const double window_s = cell_s_ * static_cast<double>(log_ratios_.size());
   const std::size_t first_class = classes_.size();
   const auto make_candidate = [&](const ForcibleFailure& mode) -> Candidate {
+    const auto last_cell = static_cast<double>(log_ratios_.size() - 1);
+    const bool can_fail_throughout =
+        mode.can_occur_at_any_age ||
+        (failure_probability_in_cell(mode.impairment_type, 0.0) > 0 &&
+         failure_probability_in_cell(mode.impairment_type, last_cell) > 0);
+    if (!can_fail_throughout) return {};
     const double rate_per_s = failure_probability(mode.impairment_type, window_s) / window_s;
     const Lags* const lags = &lags_of(mode, threshold.size());
     const int exponent = std::ilogb(std::max(rate_per_s, kTinyRate_per_s)) / 3;
@@ -163,7 +173,7 @@ void ThresholdForcer::add_candidates(const FailureSets::Threshold& threshold, st
     if (element.id < is_impaired.size()) is_impaired[element.id] = true;
   }
   // Most members are like the one before them, mode by mode.
-  using Inputs = std::tuple<const Distribution*, const Distribution*, double, double>;
+  using Inputs = std::tuple<const Distribution*, const Distribution*, double>;
   std::vector<std::pair<Inputs, Candidate>> previous;
   for (const std::uint32_t element : threshold.terms[term].pool) {
     const auto& indices = sets_.mode_indices_of(element);
@@ -172,11 +182,10 @@ void ThresholdForcer::add_candidates(const FailureSets::Threshold& threshold, st
       const ForcibleFailure& mode = sets_.modes()[indices[i]];
       const std::uint32_t m = mode.impairment_type;
       if (!sets_.matches_filter(mode, threshold.filter) || state.mode_failed[m] != 0 ||
-          !state.scheduled_events[m].is_pending() || !mode.can_occur_at_any_age)
+          !state.scheduled_events[m].is_pending())
         continue;
       const Distribution& lifetime = model_.distribution(state.scheduled_events[m].distribution);
       const Inputs inputs{&lifetime, &model_.distribution(model_.failure_modes[m].repair_time),
-                          state.clock_speeds[m],
                           lifetime.memoryless_rate()
                               ? 0.0
                               : age_at_s(model_, state, EventSourceId(m), state.now_s)};
@@ -232,11 +241,10 @@ void ThresholdForcer::force_failure(Candidate& candidate, std::size_t target) {
   const std::size_t lag = draw_index(weights);
   const State& state = branch_.current_state();
   const auto event = EventSourceId(candidate.mode);
-  const double cell_s = cell_s_ * state.clock_speeds[candidate.mode];
-  const double start_s = static_cast<double>(target - lag) * cell_s;
+  const double start_s = static_cast<double>(target - lag) * cell_s_;
   const double offset_s = draw_residual_within(
       model_.distribution(state.scheduled_events[candidate.mode].distribution),
-      age_at_s(model_, state, event, state.now_s) + start_s, cell_s, next_uniform());
+      age_at_s(model_, state, event, state.now_s) + start_s, cell_s_, next_uniform());
   branch_.set_remaining_time(event, start_s + offset_s);
   if (lags.repair != nullptr &&
       next_uniform() * step_at(lags.cumulative, lag) > lags.with_any_repair[lag])
@@ -246,16 +254,16 @@ void ThresholdForcer::force_failure(Candidate& candidate, std::size_t target) {
 void ThresholdForcer::add_to_log_ratios(Candidate& candidate) {
   const State& state = branch_.current_state();
   const std::uint32_t m = candidate.mode;
-  const double cell = std::floor(
-      (fire_time_s(state.scheduled_events[m], state.clock_speeds[m]) - state.now_s) / cell_s_);
+  const ScheduledEvent& failure = state.scheduled_events[m];
+  const double aged_s = (state.now_s - failure.updated_at_s) * state.clock_speeds[m];
+  const double cell = std::floor((failure.remaining_s - aged_s) / cell_s_);
   if (!(cell >= 0 && cell < static_cast<double>(log_ratios_.size()))) return;
   const Lags& lags = *classes_[candidate.class_index].lags;
   if (lags.repair != nullptr) {
     if (!candidate.repair_s) candidate.repair_s = lags.repair->draw(next_uniform());
     draws_.set_next_repair_time(EventSourceId(m), *candidate.repair_s);
   }
-  const double probability = std::max(1e-300, failure_probability(m, (cell + 1.0) * cell_s_) -
-                                                  failure_probability(m, cell * cell_s_));
+  const double probability = std::max(1e-300, failure_probability_in_cell(m, cell));
   const std::size_t lag_count = lags.cumulative.size();
   for (std::size_t g = static_cast<std::size_t>(cell), lag = 0;
        g < log_ratios_.size() && lag < lag_count; ++g, ++lag) {

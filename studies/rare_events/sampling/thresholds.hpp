@@ -11,6 +11,9 @@
 //
 //   d + (1 - d) * sum_g a_g * prod_i (exp(-x_ig) + (1 - exp(-x_ig)) * q_ig / p_i)
 //
+// Failures are placed as if every member aged at full speed, because a dormant standby does so as
+// soon as it is needed.
+//
 // The members need not be equal. As elsewhere, a poor guess costs precision, but causes no bias.
 #pragma once
 
@@ -69,6 +72,7 @@ class ThresholdForcer {
   const Lags& lags_of(const ForcibleFailure& mode, std::size_t threshold_size);
   double least_repair_s(const Lags& lags, std::size_t lag) const;
   double failure_probability(std::uint32_t mode, double within_s) const;
+  double failure_probability_in_cell(std::uint32_t mode, double cell) const;
   void add_candidates(const FailureSets::Threshold& threshold, std::size_t term);
   void divide_among(std::span<CandidateClass> classes, double missing, std::size_t target);
   void force_failure(Candidate& candidate, std::size_t target);

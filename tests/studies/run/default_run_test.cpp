@@ -22,6 +22,34 @@ services: {s: {from: users, through: g}}
   EXPECT_NEAR(downtime_s("run", yaml) / downtime_s("solve", yaml), 1.0, 0.08);
 }
 
+/// The spare, too small for a surge, takes over only if main-2 fails soon after it has woken.
+TEST(DefaultRun, ForcesAStandbyThatWasDormantAtTheFirstFailure) {
+  const std::string yaml = R"(components:
+  main-[1..2]: {kind: node, failures: {wear: {mttf: 7y, mttr: 2h}}}
+  spare: {kind: node, capacity: 130/s, failures: {wear: {mttf: 8y, mttr: 19h}}}
+  users: {kind: client}
+groups:
+  r: {policy: active_standby, members: [main-*, spare], failover: exponential(mean=20s),
+      dormancy: 30 %, detection: {delay: {down: exponential(mean=13s)}}}
+services:
+  s: {from: users, through: r, workload: {reads: 100/s, writes: 10/s}, serves_at_least: 95 %,
+      surges: {sale: {when: {mean: 21d}, load: 200 %, lasts: exponential(mean=11h)}}}
+)";
+  EXPECT_NEAR(downtime_s("run", yaml, "--steady-state --seed 272") / downtime_s("solve", yaml), 1.0,
+              0.25);
+}
+
+/// In the steady state, only the mean lifetime matters, so the exact value is a binomial sum.
+TEST(DefaultRun, ForcesAPoolWhoseMembersCannotFailWhileNew) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  n-[1..40]: {kind: node, failures: {wear: {time_to_failure: uniform(1y 5y), mttr: 1d}}}
+groups: {g: {policy: active_active, members: n-*, min_healthy: 36, detection: perfect}}
+services: {s: {from: users, through: g}}
+)";
+  EXPECT_NEAR(downtime_s("run", yaml, "--steady-state") / 0.01274, 1.0, 0.25);
+}
+
 /// A cut outlasts the battery with probability 0.88 %, by 3.4 min on average, and the server then
 /// restarts for 20 min: 365 / 90 × 0.88 % × 23.4 min = 50 s.
 TEST(DefaultRun, CountsTheRestartAfterAnEmptyBatteryOnce) {
