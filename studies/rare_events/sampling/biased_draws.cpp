@@ -143,7 +143,7 @@ void ImportanceSamplingDrawHook::begin_before_rare_draw(std::uint64_t seed,
 }
 
 void ImportanceSamplingDrawHook::apply_likelihood_ratio() {
-  if (inverse_likelihood_ratio_ != 1.0) {
+  if (!is_paused_ && inverse_likelihood_ratio_ != 1.0) {
     attribution_.reweight(branch_simulator_.current_state().now_s,
                           std::exchange(inverse_likelihood_ratio_, 1.0));
   }
@@ -172,8 +172,7 @@ bool ImportanceSamplingDrawHook::can_add_to_branch_impact(std::uint32_t componen
 
 bool ImportanceSamplingDrawHook::try_reserve_biased_draw(std::uint32_t source,
                                                          EventSourceId root_cause) {
-  if (is_paused_ || source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch)
-    return false;
+  if (source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch) return false;
   const std::ptrdiff_t limit = is_resupply_time(random_sources_[source].distribution)
                                    ? kMaxBiasedResupplyTimes
                                    : kMaxBiasedDrawsPerSource;
@@ -275,7 +274,7 @@ double ImportanceSamplingDrawHook::override_duration_s(const DrawContext& site,
     drawn_s = repair.mapped();
   } else if (!is_paused_ && should_lengthen_repair(site.event_source)) {
     drawn_s = draw_long_repair_s(FailureModeId(static_cast<std::uint32_t>(site.event_source)));
-  } else if (try_reserve_biased_draw(tail, site.root_cause)) {
+  } else if (!is_paused_ && try_reserve_biased_draw(tail, site.root_cause)) {
     const bool is_heavy = random_sources_[tail].is_heavy_tailed;
     drawn_s = !is_heavy && is_resupply_time(distribution)
                   ? draw_long_resupply_s(model_.distribution(distribution))

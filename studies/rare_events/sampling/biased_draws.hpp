@@ -36,7 +36,8 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   void begin_before_rare_draw(std::uint64_t seed, std::optional<ForcedDraw> forced);
   /// Multiplies the branch's weight by the likelihood ratio of the draws since the last call.
   void apply_likelihood_ratio();
-  /// No draw is biased while a branch counts nothing, because its weight of 0 would lose the ratio.
+  /// While a branch counts nothing, the likelihood ratio is held back, or its weight of 0 would
+  /// lose it. Only unlikely outcomes are then biased: a failure on demand can complete a threshold.
   void set_paused(bool is_paused) { is_paused_ = is_paused; }
   void set_next_repair_time(EventSourceId mode, double repair_s) {
     next_repairs_s_[mode] = repair_s;

@@ -81,6 +81,7 @@ void ThresholdForcer::on_impairment(std::uint32_t element) {
   attribution_.set_weight(branch_.current_state().now_s,
                           rarest_reached_ == picked_ ? weight_once_reached_ : 0.0);
   draws_.set_paused(rarest_reached_ != picked_);
+  draws_.apply_likelihood_ratio();
 }
 
 /// Older impairments do not count, because their own branches get the impact that needs them.

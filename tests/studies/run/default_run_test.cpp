@@ -1,4 +1,5 @@
 // Tests the default `nines run` on mechanisms whose right figure follows from a short calculation.
+#include "models/declarations/units.hpp"
 #include "tests/support/program_json.hpp"
 
 namespace nines::test::default_run_test {
@@ -37,6 +38,24 @@ services:
 )";
   EXPECT_NEAR(downtime_s("run", yaml, "--steady-state --seed 272") / downtime_s("solve", yaml), 1.0,
               0.25);
+}
+
+/// r-3, too small for a surge, takes over mostly because r-2 fails to start.
+TEST(DefaultRun, ForcesAStandbyThatFailsOnDemand) {
+  const std::string yaml = R"(components:
+  r-[1..2]: {kind: node, failures: {hardware: {mttf: 8y, mttr: 3h}}}
+  r-3: {kind: node, capacity: 120/s, failures: {hardware: {mttf: 7y, mttr: 4h}}}
+  users: {kind: client}
+groups:
+  r: {policy: active_standby, members: r-*, detection: {delay: {down: exponential(mean=4s)}},
+      fails_on_demand: 0.05 %}
+services:
+  s: {from: users, through: r, workload: {reads: 100/s, writes: 10/s}, serves_at_least: 95 %,
+      surges: {batch: {when: {mean: 19d}, load: 150 %, lasts: exponential(mean=2h)}}}
+)";
+  const auto first_year = services_in_result("solve", yaml, "--horizon 1y")["s"]["horizon"];
+  const double exact_s = kYear_s * first_year["unavailability"]["value"].get<double>();
+  EXPECT_NEAR(downtime_s("run", yaml) / exact_s, 1.0, 0.2);
 }
 
 /// In the steady state, only the mean lifetime matters, so the exact value is a binomial sum.
