@@ -108,8 +108,7 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
       forcing_steps_left_ = std::max(forcing_steps_left_, max_set_size_by_element_[element.id] + 2);
   }
   forcing_window_end_s_ = kNever;
-  const bool forces_sets = !try_forcing_threshold();
-  if (forces_sets) {
+  if (!try_forcing_threshold()) {
     force_failures_to_deplete_spares();
     rescan_sets_and_force_failure(0.0);
   }
@@ -118,7 +117,8 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
       biased_draws_.apply_likelihood_ratio();
       attribution_.end_instant(branch_simulator_.snapshot());
       report_new_excursion();
-      if (forces_sets) force_again_if_needed();
+      force_threshold_if_out_of_spares();
+      if (!thresholds_.has_pick()) force_again_if_needed();
       // The forcing window was a guess and proved too short.
     } else if (forcing_window_end_s_ < branch_end_s_) {
       branch_simulator_.advance(forcing_window_end_s_);
@@ -147,6 +147,39 @@ bool FailureForcer::try_forcing_threshold() {
                                     ~next_seed());
   }
   return false;
+}
+
+/// A repaired cause can still reach a threshold, through members that wait for the spare it took.
+void FailureForcer::force_threshold_if_out_of_spares() {
+  const auto& orders = attribution_.episodes().spare_orders();
+  if (orders.empty() || !thresholds_.can_pick_again()) return;
+  const ImpairedElements::Impairment* waiting = nullptr;
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (element.cause_time != branch_cause_time_) continue;
+    if (!element.is_blamed_on_earlier_cause) return;
+    if (!element.is_up && !failure_sets_.thresholds_containing(element.id).empty())
+      waiting = &element;
+  }
+  if (waiting == nullptr) return;
+  double wait_s = kNever;
+  int pending = 0;
+  bool is_out_of_stock = false;
+  for (const auto& order : orders) {
+    const auto& stock = random_sources_.spare_stocks()[order.stock];
+    const double delivery_s = time_until_fire_s(index(order.delivery_timer));
+    if (delivery_s == kNever ||
+        !contains(stock.consuming_modes, FailureModeId(waiting->impairment_type)))
+      continue;
+    wait_s = std::min(wait_s, delivery_s);
+    is_out_of_stock = ++pending > stock.spares;
+  }
+  if (!is_out_of_stock) return;
+  const double rest_s = failure_sets_.up_but_impaired_time_s(waiting->impairment_type) +
+                        failure_sets_.down_time_s(waiting->impairment_type);
+  thresholds_.pick_again(
+      {*waiting, wait_s, rest_s, branch_end_s_ - branch_simulator_.current_state().now_s},
+      ~next_seed());
+  if (thresholds_.has_pick()) forcing_window_end_s_ = kNever;
 }
 
 double FailureForcer::time_until_fire_s(std::size_t event) const {

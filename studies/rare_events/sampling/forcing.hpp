@@ -49,6 +49,7 @@ class FailureForcer {
   };
   void run_branch(std::uint64_t seed, double end_s, const std::atomic<bool>& cancelled);
   bool try_forcing_threshold();
+  void force_threshold_if_out_of_spares();
   void force_again_if_needed();
   void rescan_sets_and_force_failure(double min_unforced_probability);
   void scan_failure_sets(std::optional<std::uint32_t> required_element);

@@ -42,7 +42,6 @@ std::size_t ThresholdForcer::draw_index(std::span<const double> cumulative) {
 bool ThresholdForcer::begin_branch(const CauseForecast& cause, std::uint64_t seed) {
   rng_state_ = seed;
   cause_element_ = cause.element.id;
-  picked_ = rarest_reached_ = nullptr;
   const double now_s = branch_.current_state().now_s;
   if (next_uniform() > kThresholdPickProbability) {
     attribution_.reweight(now_s, 1.0 - kThresholdPickProbability);
@@ -62,6 +61,18 @@ bool ThresholdForcer::begin_branch(const CauseForecast& cause, std::uint64_t see
   attribution_.set_weight(now_s, 0.0);
   draws_.set_paused(true);
   return true;
+}
+
+void ThresholdForcer::pick_again(const CauseForecast& waiting, std::uint64_t seed) {
+  wait_for_spare_s_ = waiting.known_s;
+  cause_element_.reset();
+  if (!has_pick()) begin_branch(waiting, seed);
+}
+
+void ThresholdForcer::end_branch() {
+  cause_element_.reset();
+  wait_for_spare_s_.reset();
+  picked_ = rarest_reached_ = nullptr;
 }
 
 void ThresholdForcer::on_impairment(std::uint32_t element) {
@@ -107,7 +118,8 @@ const ThresholdForcer::Lags& ThresholdForcer::lags_of(const ForcibleFailure& mod
   // Repairs that need a crew may have to wait for each other.
   const double queue =
       failure.repair_start == RepairStart::immediate ? 1.0 : static_cast<double>(threshold_size);
-  const double impaired_s = std::max(1e-3, queue * sets_.impaired_time_s(mode));
+  const double impaired_s =
+      std::max({1e-3, queue * sets_.impaired_time_s(mode), wait_for_spare_s_.value_or(0.0)});
   const auto [entry, is_new] = lags_.try_emplace({&repair, std::ilogb(impaired_s)});
   Lags& lags = entry->second;
   if (!is_new) return lags;
@@ -284,8 +296,10 @@ double ThresholdForcer::force(const FailureSets::Threshold& threshold, const Cau
       std::min(cause.known_s + kWindowInMeanRecoveries * cause.mean_rest_s, cause.max_s);
   if (!(window_s > 0)) return 1.0;
   double repairs_per_s = 0.0;  // at the threshold
-  for (const auto& term : threshold.terms)
-    repairs_per_s += static_cast<double>(term.count) / term.mean_impaired_s;
+  for (const auto& term : threshold.terms) {
+    repairs_per_s +=
+        static_cast<double>(term.count) / (term.mean_impaired_s + wait_for_spare_s_.value_or(0.0));
+  }
   const double cells = std::ceil(std::clamp(window_s * repairs_per_s, 4.0, kMaxCells));
   cell_s_ = window_s / cells;
   log_ratios_.assign(static_cast<std::size_t>(cells), 0.0);

@@ -37,7 +37,12 @@ class ThresholdForcer {
   };
   /// Picks for a new branch. Returns true if it forced a threshold: no other failure may be forced.
   bool begin_branch(const CauseForecast& cause, std::uint64_t seed);
-  void end_branch() { cause_element_.reset(); }
+  void end_branch();
+  bool has_pick() const { return picked_ != nullptr; }
+  bool can_pick_again() const { return rarest_reached_ == nullptr && !wait_for_spare_s_; }
+  /// Picks for a member that waits `known_s` for a spare. A branch that already has a pick counts
+  /// nothing from now on, so the picks still partition the impact.
+  void pick_again(const CauseForecast& waiting, std::uint64_t seed);
   /// Starts or stops the counting if `element`, just impaired, completes a threshold.
   void on_impairment(std::uint32_t element);
 
@@ -94,6 +99,7 @@ class ThresholdForcer {
   const FailureSets::Threshold* picked_ = nullptr;
   const FailureSets::Threshold* rarest_reached_ = nullptr;
   double weight_once_reached_ = 0.0;
+  std::optional<double> wait_for_spare_s_;
   double cell_s_ = 0.0;
   std::map<std::pair<const Distribution*, int>, Lags> lags_;
   std::vector<Candidate> candidates_;

@@ -79,6 +79,18 @@ TEST(LargePool, NeedsSixQuickRepairsToOverlapDuringASlowOne) {
                      {0.001763});
 }
 
+/// The exact value is the steady state of a Markov chain of the pending orders and the repairs.
+/// With unlimited spares, it would be 70,000 times lower.
+TEST(LargePool, IsDownOnceFiveServersWaitForSpares) {
+  const std::string yaml = pool_yaml(
+      "'s-[1..100]': {kind: node, failures: {f: {mttf: 8y, mttr: 3h, repair: {crew: ops}}}}",
+      ", min_healthy: 96", "crews: {ops: {size: 30, spares: 2, resupply: exponential(mean=5d)}}");
+  const Estimate estimate = simulate_by_default(yaml).estimates.services[0].unavailability;
+  const double exact = 7.88e-10;
+  EXPECT_NEAR(estimate.value, exact, 5 * standard_error(estimate));
+  EXPECT_GT(estimate.value, exact / 4);
+}
+
 TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {
   expect_downtimes_s(
       pool_yaml("'s-[1..2]': {kind: node, domain: {spread: room-*}, restart: 6h, failures: {}}", "",
