@@ -91,6 +91,8 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
   }
   if (outcome.summary.runs == 0) return assessment;
   add_rare_cause_warnings(design, assessment);
+  if (samples_rare_events(campaign.sampling) && !campaign.has_legacy_assessment)
+    withhold_slos_within_undersampling_margin(campaign.measure_options.objectives, assessment);
   if (assessment.costs && !campaign.has_legacy_assessment)
     widen_total_for_its_parts(*assessment.costs);
   if (topology != nullptr && typical) {

@@ -65,9 +65,20 @@ void mark_rare_causes_as_not_estimated(Estimates& estimates) {
     warning.measure_key = losses->has_write_rate ? "lost_writes_per_year" : "data_losses_per_year";
     losses->warnings.push_back(warning);
   }
+}
+
+void withhold_slos_within_undersampling_margin(const Objectives& targets, Estimates& estimates) {
   for (ObjectiveEstimate& objective : estimates.objectives) {
-    objective.has_too_few_runs |=
-        objective.error_budget && objective.error_budget->share_used.high > 1.0;
+    if (!objective.error_budget) continue;
+    const double share_left = 1.0 - objective.error_budget->share_used.value;
+    for (const ServiceEstimates& s : estimates.services) {
+      if (s.parent_service_index || (!objective.subject.empty() && objective.subject != s.name))
+        continue;
+      const double margin = undersampling_margin(s, s.unavailability);
+      if (margin == 0 || share_left < 0) continue;
+      const std::optional<Objective> own = targets.find(objective.kind, s.name);
+      objective.has_too_few_runs |= own && margin > share_left * (1.0 - own->target);
+    }
   }
 }
 

@@ -16,7 +16,11 @@ void allow_for_unseen_data_losses(const SimulatedDesign& design, Estimates& esti
 /// Makes the upper limit of the total allow for the unseen events of each of its parts.
 void widen_total_for_its_parts(CostEstimates& costs);
 
-/// Warns of every service, and withholds the verdicts that the upper confidence limits leave open.
+/// Warns of every service, and of every group that can lose data.
 void mark_rare_causes_as_not_estimated(Estimates& estimates);
+
+/// Withholds the verdict on each SLO whose error budget the outages that may be missing would
+/// spend.
+void withhold_slos_within_undersampling_margin(const Objectives& targets, Estimates& estimates);
 
 }  // namespace nines

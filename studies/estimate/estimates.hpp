@@ -294,7 +294,7 @@ struct ObjectiveEstimate : Objective {
   /// downtime alone does not explain that.
   bool failed_requests_exceed_error_budget = false;
   std::optional<ErrorBudget> error_budget = {};  ///< for availability and request objectives
-  /// A default run ended within its first block, so it cannot show that the objective is met.
+  /// A default run ended within its first block, or may lack outages that would miss the objective.
   bool has_too_few_runs = false;
 
   /// The topology has ideal defaults, and was not simulated with typical values in their place.

@@ -151,8 +151,7 @@ bool FailureForcer::try_forcing_threshold() {
 
 /// A repaired cause can still reach a threshold, through members that wait for the spare it took.
 void FailureForcer::force_threshold_if_out_of_spares() {
-  const auto& orders = attribution_.episodes().spare_orders();
-  if (orders.empty() || !thresholds_.can_pick_again()) return;
+  if (attribution_.episodes().spare_orders().empty() || !thresholds_.can_pick_again()) return;
   const ImpairedElements::Impairment* waiting = nullptr;
   for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
     if (element.cause_time != branch_cause_time_) continue;
@@ -160,20 +159,8 @@ void FailureForcer::force_threshold_if_out_of_spares() {
     if (!element.is_up && !failure_sets_.thresholds_containing(element.id).empty())
       waiting = &element;
   }
-  if (waiting == nullptr) return;
-  double wait_s = kNever;
-  int pending = 0;
-  bool is_out_of_stock = false;
-  for (const auto& order : orders) {
-    const auto& stock = random_sources_.spare_stocks()[order.stock];
-    const double delivery_s = time_until_fire_s(index(order.delivery_timer));
-    if (delivery_s == kNever ||
-        !contains(stock.consuming_modes, FailureModeId(waiting->impairment_type)))
-      continue;
-    wait_s = std::min(wait_s, delivery_s);
-    is_out_of_stock = ++pending > stock.spares;
-  }
-  if (!is_out_of_stock) return;
+  const double wait_s = waiting != nullptr ? wait_for_spare_s(*waiting) : kNever;
+  if (wait_s == kNever) return;
   const double rest_s = failure_sets_.up_but_impaired_time_s(waiting->impairment_type) +
                         failure_sets_.down_time_s(waiting->impairment_type);
   thresholds_.pick_again(
@@ -237,20 +224,27 @@ double FailureForcer::guessed_remaining_impairment_s(
   return element.is_up ? guess_s : std::max(guess_s, expected_repair_wait_s(element) + mean_s);
 }
 
+/// Returns the time until the next delivery if the element's stock is empty, otherwise `kNever`.
+double FailureForcer::wait_for_spare_s(const ImpairedElements::Impairment& element) const {
+  const RareDrawAftermathTracker& episodes = attribution_.episodes();
+  double next_s = kNever;
+  if (!random_sources_.is_failure_mode(EventSourceId(element.impairment_type)) ||
+      !episodes.stockout_cause_time(element.impairment_type))
+    return next_s;
+  for (const RareDrawAftermathTracker::SpareOrder& order : episodes.spare_orders()) {
+    if (contains(random_sources_.spare_stocks()[order.stock].consuming_modes,
+                 FailureModeId(element.impairment_type)))
+      next_s = std::min(next_s, time_until_fire_s(index(order.delivery_timer)));
+  }
+  return next_s;
+}
+
 /// Returns how long a repair that has not begun will probably wait: for the next spare if the stock
 /// is empty, else for the repair of the earlier failure on which this one is blamed.
 double FailureForcer::expected_repair_wait_s(const ImpairedElements::Impairment& element) const {
   if (!random_sources_.is_failure_mode(EventSourceId(element.impairment_type))) return 0.0;
-  const RareDrawAftermathTracker& episodes = attribution_.episodes();
-  if (episodes.stockout_cause_time(element.impairment_type)) {
-    double next_s = kNever;
-    for (const RareDrawAftermathTracker::SpareOrder& order : episodes.spare_orders()) {
-      if (contains(random_sources_.spare_stocks()[order.stock].consuming_modes,
-                   FailureModeId(element.impairment_type)))
-        next_s = std::min(next_s, time_until_fire_s(index(order.delivery_timer)));
-    }
-    if (next_s < kNever) return next_s;
-  }
+  if (const double for_spare_s = wait_for_spare_s(element); for_spare_s < kNever)
+    return for_spare_s;
   double wait_s = 0.0;
   for (const ImpairedElements::Impairment& other : impaired_elements_.all()) {
     if (element.is_blamed_on_earlier_cause && other.cause_time == element.cause_time)

@@ -73,6 +73,7 @@ class FailureForcer {
   std::optional<double> known_remaining_impairment_s(
       const ImpairedElements::Impairment& element) const;
   double guessed_remaining_impairment_s(const ImpairedElements::Impairment& element) const;
+  double wait_for_spare_s(const ImpairedElements::Impairment& element) const;
   double expected_repair_wait_s(const ImpairedElements::Impairment& element) const;
   double time_to_next_recovery_timer_s() const;
   std::uint64_t next_seed() { return rng_state_ = hash_mix(rng_state_); }

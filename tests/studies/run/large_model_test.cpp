@@ -2,6 +2,7 @@
 #include <regex>
 
 #include "studies/estimate/failure_trial.hpp"
+#include "studies/estimate/objectives.hpp"
 #include "tests/studies/run/large_models.hpp"
 
 namespace nines::test::large_model_test {
@@ -89,6 +90,22 @@ TEST(LargePool, IsDownOnceFiveServersWaitForSpares) {
   const double exact = 7.88e-10;
   EXPECT_NEAR(estimate.value, exact, 5 * standard_error(estimate));
   EXPECT_GT(estimate.value, exact / 4);
+}
+
+/// The exact steady state uses 132 % of the error budget. This seed finds under half of that.
+TEST(LargePool, DoesNotMeetAnSloOnAnEstimateThatMayLackOutages) {
+  const std::string yaml = pool_yaml(
+      "'s-[1..60]': {kind: node, failures: {f: {mttf: 8y, mttr: 3h, repair: {crew: ops}}}}",
+      ", min_healthy: 57",
+      "crews: {ops: {size: 30, spares: 4, resupply: exponential(mean=20d)}}\n"
+      "objectives: {availability: 99.999999 %}");
+  const LazilyCompiledTopology topology(topology_from_yaml(yaml));
+  Campaign campaign = default_campaign(topology);
+  campaign.sampling = Sampling::as_needed;
+  campaign.steady_state = true;
+  campaign.seed = 2;
+  const ObjectiveEstimate slo = simulate(topology, campaign).estimates.objectives[0];
+  EXPECT_FALSE(objective_status(slo) == ObjectiveStatus::met && is_shown(slo));
 }
 
 TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {
