@@ -10,7 +10,7 @@ all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands 
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
   search_steps default_runs_{1..10} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
-  messages release commands_agree large_models coupled_models)
+  messages release commands_agree large_models coupled_models incidents last_copy)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2

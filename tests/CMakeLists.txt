@@ -114,8 +114,11 @@ script_test(coverage.regression_check coverage/regression_check_test.py $<TARGET
 script_test(coverage.large_models coverage/large_models_test.py $<TARGET_FILE:nines>)
 script_test(coverage.coupled_models coverage/coupled_models_test.py $<TARGET_FILE:nines>)
 script_test(coverage.library_precision coverage/library_precision_test.py $<TARGET_FILE:nines>)
+script_test(coverage.incidents coverage/incidents_test.py $<TARGET_FILE:nines>)
+script_test(coverage.last_copy coverage/last_copy_test.py $<TARGET_FILE:nines>)
 set_tests_properties(coverage.regression_check coverage.library_precision coverage.large_models
-  coverage.coupled_models PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
+  coverage.coupled_models coverage.incidents coverage.last_copy
+  PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
 # Chooses the recorded topologies.
 add_executable(nines_choose snapshots/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_cold)

@@ -30,6 +30,8 @@ struct DeclaredRandomness {
     std::vector<FailureModeId> failed_modes = {};
     /// The failure that leads to the choice; kNone if there are several.
     FailureModeId preceding_failure = kNone<FailureModeId>;
+    /// It is the second of two choices, and makes a harmless disruption an event of its own.
+    bool spoils_disruption = false;
   };
   /// A timer that disrupts a service without any failure, at random or on a schedule.
   struct DisruptionTimer {

@@ -431,6 +431,7 @@ void ComparePage::start_comparison() {
     for (const DesignEntry& design : designs) {
       to_compare.push_back(
           {design.name.toStdString(), &design.topology->system(), design.topology.get()});
+      to_compare.back().judges_own_objectives = true;
     }
     Campaign run_campaign = campaign;
     run_campaign.interrupted = &cancelled;

@@ -11,7 +11,10 @@
 #include "gui/style/formatting.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/report/format/objective_label.hpp"
+#include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
@@ -148,6 +151,12 @@ QString format_lost_writes_of(const DesignInComparison& design, const Estimate& 
 
 /// Compares the lost writes of the designs. Returns an empty text unless they differ significantly.
 QString format_lost_writes_headline(const std::vector<DesignInComparison>& designs) {
+  for (const DesignInComparison& design : designs) {
+    if (design.result == nullptr) continue;
+    const std::string loss =
+        report::new_permanent_loss_text(report::Localiser(ui_language()), *design.result);
+    if (!loss.empty()) return design.name + ": " + to_qstring(loss) + ".";
+  }
   const DesignInComparison* most_changed = nullptr;
   const DesignDifference* largest = nullptr;
   for (const DesignInComparison& design : designs) {
@@ -191,6 +200,9 @@ QStringList describe_design_changes(const DesignInComparison& baseline,
     lines << Comparing::tr("No longer a single point of failure: %1.")
                  .arg(format_element_names(names));
   }
+  for (const std::string& sentence :
+       report::incident_change_sentences(report::Localiser(ui_language()), *other.result, service))
+    lines << to_qstring(sentence);
   if (failed_requests_dominate(*after) && !failed_requests_dominate(*before))
     lines << Comparing::tr("More requests fail than its downtime alone would explain.");
   return lines;
@@ -420,10 +432,33 @@ class SideBySideLayout {
       y_ = add_measure_row(page_, y_, width_, designs_, *d);
       if (measure == ComparedMeasure::lost_writes_per_year) add_write_latency_row();
     }
+    add_permanent_loss_and_objective_rows(before, after);
     add_text_row(Comparing::tr("Largest cause"),
                  {format_largest_downtime_cause(designs_[0], before),
                   format_largest_downtime_cause(designs_[1], after)},
                  FontSize::large);
+  }
+
+  void add_permanent_loss_and_objective_rows(const ServiceEstimates& before,
+                                             const ServiceEstimates& after) {
+    const report::Localiser i18n(ui_language());
+    if (before.permanent_losses_per_year && after.permanent_losses_per_year &&
+        before.permanent_losses_per_year->value + after.permanent_losses_per_year->value > 0) {
+      add_text_row(Comparing::tr("Data lost for good"),
+                   {to_qstring(report::permanent_loss_text(i18n, before)),
+                    to_qstring(report::permanent_loss_text(i18n, after))},
+                   FontSize::large);
+    }
+    for (const ObjectiveEstimate& a : designs_[0].result->estimates.objectives) {
+      for (const ObjectiveEstimate& b : designs_[1].result->estimates.objectives) {
+        if (a.kind != b.kind || a.subject != b.subject || a.is_slo() || !a.subject.empty())
+          continue;
+        add_text_row(to_qstring(report::objective_label(i18n, a)),
+                     {to_qstring(report::short_verdict_text(i18n, a)),
+                      to_qstring(report::short_verdict_text(i18n, b))},
+                     FontSize::large);
+      }
+    }
   }
 
   /// Shows what synchronous replication costs, beside the writes that it saves.

@@ -7,8 +7,10 @@
 #include "engine/base/stable_sort.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/sections.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::gui {
 namespace {
@@ -25,6 +27,10 @@ QString format_objective_compliance(const PurchaseReportFormatter& formatter,
       (&design == formatter.best_design() && formatter.has_conclusive_choice()))
     return short_design_verdict(formatter, design).text;
   if (design.is_not_shown()) return Planning::tr("Not shown: an objective rests on an assumption");
+  if (const auto* const missed = find_objective_missed_on_some_event(design.assessment.estimates)) {
+    return to_qstring(report::objective_label(formatter.i18n, *missed) + ": " +
+                      report::event_verdict_text(formatter.i18n, *missed->event_verdict));
+  }
   if (design.compliance == ObjectiveCompliance::meets) return Planning::tr("Meets the objectives");
   if (design.compliance == ObjectiveCompliance::inconclusive) {
     return design.assessment.verdict == DesignVerdict::costs_more
@@ -81,6 +87,8 @@ DesignVerdictText short_design_verdict(const PurchaseReportFormatter& formatter,
   if (design.compliance == ObjectiveCompliance::misses)
     return {Planning::tr("Misses"), &Theme::bad};
   if (design.is_not_shown()) return {Planning::tr("Not shown"), &Theme::warning};
+  if (find_objective_missed_on_some_event(design.assessment.estimates) != nullptr)
+    return {Planning::tr("Misses on a rare event"), &Theme::warning};
   const bool has_objectives = !design.assessment.objectives.empty();
   if (design.compliance == ObjectiveCompliance::meets && has_objectives)
     return {Planning::tr("Meets")};

@@ -16,6 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
+#include "studies/playback/incident_replay.hpp"
 #include "studies/report/format/korean.hpp"
 
 namespace nines::gui {
@@ -291,6 +292,7 @@ void PlaybackPanel::play_injected_failures(const std::function<void(Playback&)>&
   end_playback();
   run_number_box_->setValue(0);
   if (!begin_playback()) return;
+  scenario_awaits_recovery_ = false;
   inject_failures(*playback_);
   slow_to_real_time_speed();
   update_view();
@@ -302,11 +304,21 @@ void PlaybackPanel::play_injected_failures(const std::function<void(Playback&)>&
   }
 }
 
+void PlaybackPanel::play_incident(const Incident& incident) {
+  play_injected_failures([&](Playback& playback) {
+    scenario_awaits_recovery_ = start_incident(incident, playback);
+    if (!scenario_awaits_recovery_) Q_EMIT status_message(tr("This incident cannot be played."));
+  });
+}
+
 /// Starts playing up to the next event that is shown to the user. Returns false if there is none.
 bool PlaybackPanel::start_next_scenario_segment() {
   const double from_s = playback_->now_s();
-  const std::optional<double> to_s =
-      playback_->next_notable_event_s(from_s + Playback::kQuietPeriodAfterFailure_s);
+  const bool waits =
+      scenario_awaits_recovery_ &&
+      !std::ranges::all_of(playback_->view().services, &Playback::ServiceView::available);
+  const std::optional<double> to_s = playback_->next_notable_event_s(
+      from_s + (waits ? kYear_s : Playback::kQuietPeriodAfterFailure_s));
   if (!to_s) return false;
   const double wall_time_s =
       std::clamp(*to_s - from_s, kMinSegmentWallTime_s, kMaxSegmentWallTime_s);

@@ -18,6 +18,7 @@
 #include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
 #include "gui/work/task.hpp"
+#include "studies/estimate/incident.hpp"
 
 namespace nines::gui {
 
@@ -53,6 +54,8 @@ class PlaybackPanel final : public QWidget {
   /// Restarts run 0, calls `inject_failures`, and plays the consequences slowly enough to follow
   /// each event. Pauses when nothing more happens.
   void play_injected_failures(const std::function<void(Playback&)>& inject_failures);
+  /// Plays a row of the table of incidents in the same way, until the services have recovered.
+  void play_incident(const Incident& incident);
   /// Shows or hides the controls that presentation mode omits, such as run number and speed.
   void set_advanced_controls_visible(bool visible);
   QMenu* make_context_menu(const QString& name);
@@ -104,6 +107,7 @@ class PlaybackPanel final : public QWidget {
     double wall_time_s = 0.0;  ///< how long the segment takes to play
   };
   std::optional<IntervalBetweenShownEvents> current_scenario_segment_;
+  bool scenario_awaits_recovery_ = false;
   PlaybackStatusMarker diagram_status_marks_;
 
   QPushButton* toggle_playback_mode_button_ = new QPushButton;

@@ -59,6 +59,8 @@ const std::map<QString, const char*> kMeasureLabels{
     {"losses", QT_TRANSLATE_NOOP("Measures", "incidents with lost writes")},
     {"recovery_point", QT_TRANSLATE_NOOP("Measures", "recovery point")},
     {"data_losses", QT_TRANSLATE_NOOP("Measures", "total data losses")},
+    {"permanent_losses", QT_TRANSLATE_NOOP("Measures", "permanent data losses")},
+    {"durability_nines", QT_TRANSLATE_NOOP("Measures", "nines of durability")},
     {"cost", QT_TRANSLATE_NOOP("Measures", "cost")},
     {"capital_cost", QT_TRANSLATE_NOOP("Measures", "capital cost")},
     {"running_cost", QT_TRANSLATE_NOOP("Measures", "running cost")},
@@ -93,6 +95,7 @@ const std::map<QString, const char*> kMeasureLabels{
     {"objective_rto_s_met", QT_TRANSLATE_NOOP("Measures", "runs meeting the RTO")},
     {"objective_rpo_writes_met", QT_TRANSLATE_NOOP("Measures", "runs meeting the RPO (writes)")},
     {"objective_rpo_s_met", QT_TRANSLATE_NOOP("Measures", "runs meeting the RPO (time)")},
+    {"objective_durability_met", QT_TRANSLATE_NOOP("Measures", "runs with no permanent loss")},
     {"objective_experiments_met",
      QT_TRANSLATE_NOOP("Measures", "runs with all experiments passed")},
 };

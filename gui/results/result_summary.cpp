@@ -58,6 +58,8 @@ SummarySection make_section(PaintedPage& page, const DisplayedSimulationResult& 
     return [&](PageColumn area) { return add_downtime_section(page, area, snapshot); };
   if (name == "outage_duration" && can_chart_outage_durations(snapshot))
     return [&](PageColumn area) { return add_outage_durations_section(page, area, snapshot); };
+  if (name == "incidents" && has_incidents(snapshot))
+    return [&](PageColumn area) { return add_incident_section(page, area, snapshot); };
   if (!kBreakdowns.contains(name)) return {};
   const report::DowntimeBreakdown breakdown =
       report::downtime_breakdown(snapshot.report(), ui_language(), snapshot.service_index,
@@ -143,7 +145,7 @@ void add_summary_lines(PaintedPage& page, double y, const report::RunSummaryText
 }  // namespace
 
 void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot,
-                            Remedies& remedies) {
+                            Remedies& remedies, const OnIncidentClick& play) {
   const Topology& topology = *snapshot.diagram_content.topology;
   const report::ServiceHeadline headline =
       report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
@@ -169,7 +171,12 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
     sections.push_back(make_section(page, snapshot, "failure_modes"));
   sections.push_back(make_section(page, snapshot, "incident_phases"));
   std::erase_if(sections, std::logical_not<>());
+  const bool leads_with_incidents = has_alarming_incident(snapshot);
+  if (leads_with_incidents)
+    y = add_incident_section(page, {0, y + 12, page.width()}, snapshot, play) + kSpacing;
   y = add_sections(page, y + 12, sections, 3);
+  if (!leads_with_incidents && has_incidents(snapshot))
+    y = add_incident_section(page, {0, y, page.width()}, snapshot, play) + 3 * kSpacing;
   if (const report::RunSummaryText* const summary = snapshot.summary())
     add_summary_lines(page, y, *summary);
 }

@@ -4,17 +4,18 @@
 #include <string>
 #include <vector>
 
+#include "gui/results/incident_section.hpp"
 #include "gui/results/remedies.hpp"
-#include "gui/results/summary_sections.hpp"
 
 namespace nines::gui {
 
 /// Lays out the headline, key figures and warnings, then the sections, then the summary's text
 /// lines. Findings get buttons from `remedies`.
 void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot,
-                            Remedies& remedies);
+                            Remedies& remedies, const OnIncidentClick& play);
 /// Lays out the headline, the key figures without objectives, and only the sections in `names`:
-/// causes, failure_modes, incident_phases, yearly_downtime, outage_duration. Skips empty ones.
+/// causes, failure_modes, incident_phases, yearly_downtime, outage_duration, incidents. Skips empty
+/// ones.
 void lay_out_result_blocks(PaintedPage& page, const DisplayedSimulationResult& snapshot,
                            const std::vector<std::string>& names);
 /// Lays out a short summary for presenting: headline, key figures, warnings and the top causes.

@@ -284,7 +284,10 @@ void ResultsPage::update_view() {
   }
   summary_view_->set_layout_callback([this, snapshot = snapshot_, is_running](PaintedPage& page) {
     if (snapshot.has_estimates()) {
-      return only_blocks_.empty() ? lay_out_result_summary(page, snapshot, remedies_)
+      OnIncidentClick play;
+      if (remedies_.is_enabled())
+        play = [this](const Incident& row) { Q_EMIT incident_selected(row); };
+      return only_blocks_.empty() ? lay_out_result_summary(page, snapshot, remedies_, play)
                                   : lay_out_result_blocks(page, snapshot, only_blocks_);
     }
     if (is_running) return;

@@ -66,6 +66,7 @@ class ResultsPage final : public QWidget {
   void status_message(const QString& text);
   void snapshot_changed();
   void finished();
+  void incident_selected(const nines::Incident& incident);
   /// Asks to show an element on the Design page, with its basic or with all of its properties.
   void edit_element_requested(const QString& name, bool in_all_properties);
 

@@ -19,6 +19,10 @@
 <context>
     <name>Comparing</name>
     <message>
+        <source>Data lost for good</source>
+        <translation>데이터 영구 손실</translation>
+    </message>
+    <message>
         <source>in-sync set</source>
         <translation>동기화 집합</translation>
     </message>
@@ -365,6 +369,18 @@
 <context>
     <name>Measures</name>
     <message>
+        <source>permanent data losses</source>
+        <translation>데이터 영구 손실</translation>
+    </message>
+    <message>
+        <source>nines of durability</source>
+        <translation>내구성(나인)</translation>
+    </message>
+    <message>
+        <source>runs with no permanent loss</source>
+        <translation>영구 손실이 없는 실행</translation>
+    </message>
+    <message>
         <source>fail-open periods</source>
         <translation>페일 오픈</translation>
     </message>
@@ -671,6 +687,10 @@
 </context>
 <context>
     <name>Planning</name>
+    <message>
+        <source>Misses on a rare event</source>
+        <translation>드문 이벤트에서 미달</translation>
+    </message>
     <message>
         <source>“%1” is not an amount in %2. Enter a number, such as 400.</source>
         <translation>‘%1’ 값은 %2 금액이 아닙니다. 400처럼 숫자를 입력하세요.</translation>
@@ -1106,6 +1126,18 @@
 </context>
 <context>
     <name>Results</name>
+    <message>
+        <source>Play</source>
+        <translation>재생</translation>
+    </message>
+    <message>
+        <source>The bad day</source>
+        <translation>최악의 날</translation>
+    </message>
+    <message>
+        <source>Play this incident on the diagram</source>
+        <translation>구성도에서 이 장애 재생</translation>
+    </message>
     <message>
         <source>Added another %1.</source>
         <translation>%1 하나를 더 추가했습니다.</translation>
@@ -3532,6 +3564,10 @@
 </context>
 <context>
     <name>nines::gui::PlaybackPanel</name>
+    <message>
+        <source>This incident cannot be played.</source>
+        <translation>이 장애는 재생할 수 없습니다.</translation>
+    </message>
     <message>
         <source>real time</source>
         <translation>실시간</translation>

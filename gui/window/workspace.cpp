@@ -55,6 +55,10 @@ void Workspace::connect_pages() {
             design.canvas.select_and_show(name);
             show_side_tab(in_all_properties ? SideTab::properties : SideTab::brief);
           });
+  connect(&results, &ResultsPage::incident_selected, this, [this](const Incident& incident) {
+    show_bottom_panel(BottomPanel::playback);
+    design.playback.play_incident(incident);
+  });
   const auto vary = [this](const VariedValue& value) {
     commit_pending_edits();
     if (!document_.validated_topology()) {

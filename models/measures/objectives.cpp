@@ -7,8 +7,8 @@
 namespace nines {
 
 const char* key_of(ObjectiveKind kind) {
-  constexpr std::array kKeys{"availability", "rto_s",    "rpo_writes",
-                             "rpo_s",        "requests", "experiments"};
+  constexpr std::array kKeys{"availability", "rto_s",       "rpo_writes", "rpo_s",
+                             "requests",     "experiments", "durability"};
   return kKeys.at(static_cast<std::size_t>(kind));
 }
 
@@ -41,6 +41,9 @@ std::optional<Objective> Objectives::find(ObjectiveKind kind, const std::string&
     case ObjectiveKind::rpo_time:
       target = rpo_s;
       break;
+    case ObjectiveKind::durability:
+      target = durability;
+      break;
     case ObjectiveKind::experiments:
       break;
   }
@@ -48,6 +51,7 @@ std::optional<Objective> Objectives::find(ObjectiveKind kind, const std::string&
   Objective objective{kind, *target, service};
   if (objective.is_slo()) objective.window_s = window_s;
   if (kind == ObjectiveKind::availability) objective.service_hours = service_hours;
+  objective.must_cover_events = covers && objective.is_rto_or_rpo();
   return objective;
 }
 

@@ -6,7 +6,9 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "engine/base/ids.hpp"
 #include "models/measures/service_hours.hpp"
 
 namespace nines {
@@ -18,17 +20,19 @@ enum class ObjectiveKind : std::uint8_t {
   rpo_writes,
   rpo_time,
   requests,
-  experiments
+  experiments,
+  durability
 };
 /// Returns the identifier in JSON and CSV, such as "rto_s".
 const char* key_of(ObjectiveKind kind);
 
 struct Objective {
   ObjectiveKind kind = ObjectiveKind::availability;
-  double target = 0.0;       ///< a share for an SLO; seconds or writes for an RTO or RPO
+  double target = 0.0;       ///< seconds or writes for an RTO or RPO; otherwise a share
   std::string subject = {};  ///< the service, or the group of an experiment; empty: all services
   std::optional<double> window_s = {};  ///< only for an SLO; nullopt: a run is judged as a whole
   std::shared_ptr<const ServiceHours> service_hours = {};  ///< only for availability; null: all
+  bool must_cover_events = false;  ///< an RTO or RPO that no single event may miss, however rare
 
   /// True for an availability or request objective, which has an error budget.
   bool is_slo() const {
@@ -37,6 +41,8 @@ struct Objective {
   bool is_rpo() const {
     return kind == ObjectiveKind::rpo_writes || kind == ObjectiveKind::rpo_time;
   }
+  bool is_rto_or_rpo() const { return kind == ObjectiveKind::rto || is_rpo(); }
+  bool is_about_data() const { return is_rpo() || kind == ObjectiveKind::durability; }
   /// Returns the downtime that an availability SLO allows in an average period of this length.
   double allowed_downtime_s(double period_s) const;
 };
@@ -59,6 +65,25 @@ struct ServiceObjectives {
   bool any_set() const { return availability || min_served_share || rto_s; }
 };
 
+/// The names in `objectives.covers`. Each may be a pattern.
+struct EventNames {
+  std::vector<std::string> only = {};  ///< empty: all events
+  std::vector<std::string> except = {};
+
+  bool is_all() const { return only.empty() && except.empty(); }
+};
+
+/// The events that count against the RTO and RPO. An outage or loss belongs to the event that
+/// starts it.
+struct CoveredEvents {
+  std::vector<bool> by_event_source = {};
+  bool others = true;  ///< beyond the list, such as a cause that precedes the run
+
+  bool contains(EventSourceId event) const {
+    return index(event) < by_event_source.size() ? by_event_source[index(event)] : others;
+  }
+};
+
 /// All objectives of a topology.
 struct Objectives {
   ServiceObjectives defaults = {};  ///< a run meets one of these if all services do
@@ -67,6 +92,8 @@ struct Objectives {
   std::optional<double> rpo_s = {};       ///< the highest age of a lost write
   std::optional<double> window_s = {};    ///< see `Objective`
   std::shared_ptr<const ServiceHours> service_hours = {};
+  std::optional<EventNames> covers = {};
+  std::optional<double> durability = {};  ///< the probability of a year without a permanent loss
 
   ServiceObjectives overrides_of(const std::string& service) const;
   ServiceObjectives for_service(const std::string& service) const {
@@ -76,8 +103,10 @@ struct Objectives {
   std::optional<Objective> find(ObjectiveKind kind, const std::string& service = {}) const;
   /// Returns the topology's objective of `kind`, or else that of the first service which has one.
   std::optional<Objective> find_any(ObjectiveKind kind) const;
+  bool has_rto_or_rpo() const { return find_any(ObjectiveKind::rto) || rpo_s || rpo_writes; }
   bool any_set() const {
-    return defaults.any_set() || !overrides.empty() || rpo_writes || rpo_s || service_hours;
+    return defaults.any_set() || !overrides.empty() || rpo_writes || rpo_s || service_hours ||
+           durability;
   }
 };
 

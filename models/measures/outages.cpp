@@ -22,7 +22,7 @@ std::uint32_t representative_of(std::size_t i, const std::vector<CompiledService
 }
 
 OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledService>& services,
-                               MeasureOptions options)
+                               MeasureOptions options, CoveredEvents covered_events)
     : model_(model),
       services_(services),
       options_(std::move(options)),
@@ -38,6 +38,8 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       cause_finder_(model, services, cut_finder_),
       availability_violations_(options_.slo_period_s),
       rto_violations_(options_.slo_period_s),
+      covered_events_(std::move(covered_events)),
+      is_outage_covered_(services.size(), true),
       last_run_costed_downtime_s_(services.size(), 0.0) {
   for (std::size_t i = 0; i < services.size(); ++i) {
     top_level_service_count_ += services[i].parent_service_index ? 0 : 1;
@@ -217,7 +219,7 @@ void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) 
     if (!options_.only_totals)
       summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
     outage.longest_outage_s = std::max(outage.longest_outage_s, length_s);
-    if (exceeds_rto(service, length_s)) rto_violations_.add_violation_at(outage.since_s);
+    if (exceeds_rto(service, length_s)) mark_over_rto(service, outage.since_s);
   }
   outage.up = true;
   outage.since_s = t_s;
@@ -228,6 +230,7 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
   const std::int32_t service = service_of_signal_[index(signal)];
   if (service == kNoService) return;
   const auto i = static_cast<std::size_t>(service);
+  if (!value) is_outage_covered_[i] = covered_events_.contains(origin);
   if (!value && !options_.only_totals) {
     last_outage_cause_[i] =
         cause_finder_.find_cause(snapshot, i, static_cast<std::uint32_t>(origin),
@@ -236,10 +239,7 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
   if (!in_measurement_window_) {
     const auto it = open_outage_starts_s_.find(i);
     if (value && it != open_outage_starts_s_.end()) {
-      if (exceeds_rto(i, snapshot.time_s - it->second)) {
-        mark_over_rto(i);
-        rto_violations_.add_violation_at(it->second);
-      }
+      if (exceeds_rto(i, snapshot.time_s - it->second)) mark_over_rto(i, it->second);
       open_outage_starts_s_.erase(it);
     }
     return;
@@ -349,9 +349,7 @@ void OutageObserver::on_run_end(const ObserverRunView& snapshot) {
   if (in_measurement_window_) stop_counting(snapshot);
   // An outage that is still open at its deadline has exceeded the RTO.
   for (const auto& [service, since_s] : open_outage_starts_s_) {
-    if (!exceeds_rto(service, snapshot.time_s - since_s)) continue;
-    mark_over_rto(service);
-    rto_violations_.add_violation_at(since_s);
+    if (exceeds_rto(service, snapshot.time_s - since_s)) mark_over_rto(service, since_s);
   }
   summary_->runs_missing_rto += services_over_rto_.empty() ? 0 : 1;
   for (const std::size_t service : services_over_rto_) count_violation(service, ViolationKind::rto);
@@ -380,10 +378,11 @@ bool OutageObserver::meets_availability(std::size_t service, double until_s) con
 
 bool OutageObserver::exceeds_rto(std::size_t service, double outage_s) const {
   const std::optional<double>& rto_s = objectives_[service].rto_s;
-  return rto_s && outage_s > *rto_s;
+  return rto_s && outage_s > *rto_s && is_outage_covered_[service];
 }
 
-void OutageObserver::mark_over_rto(std::size_t service) {
+void OutageObserver::mark_over_rto(std::size_t service, double outage_start_s) {
+  rto_violations_.add_violation_at(outage_start_s);
   if (std::ranges::count(services_over_rto_, service) == 0) services_over_rto_.push_back(service);
 }
 
@@ -561,7 +560,6 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
       count_violation(i, ViolationKind::availability);
     }
     check_availability_per_period(i, snapshot.time_s);
-    if (exceeds_rto(i, outage.longest_outage_s)) mark_over_rto(i);
   }
   summary.runs_missing_availability_slo += availability_met ? 0 : 1;
   if (violates_slo_only_by_failed_requests(snapshot.time_s) && availability_met) {

@@ -206,7 +206,7 @@ struct RunsSummary final : BlockSummary {
 class OutageObserver final : public Observer {
  public:
   OutageObserver(const Model& model, const std::vector<CompiledService>& services,
-                 MeasureOptions options);
+                 MeasureOptions options, CoveredEvents covered_events = {});
 
   /// Call at the start of a run, or at the end of its warm-up.
   void start_counting(const ObserverRunView& snapshot, std::uint32_t run);
@@ -306,7 +306,7 @@ class OutageObserver final : public Observer {
   void add_downtime_breakdown(std::size_t service);
   void update_request_rates(const ObserverRunView&, std::uint32_t service,
                             std::span<const double> numbers);
-  void mark_over_rto(std::size_t service);
+  void mark_over_rto(std::size_t service, double outage_start_s);
   void append_run_outcomes(RunsSummary& summary) const;
   void flush_request_totals(double t_s, std::uint32_t service);
   void update_outage_cause(const ObserverRunView&, std::size_t service);
@@ -347,6 +347,8 @@ class OutageObserver final : public Observer {
   ViolatedPeriodSet rto_violations_;  ///< periods in which an outage longer than the RTO began
   std::optional<SloWindows> slo_windows_;
   std::vector<std::size_t> services_over_rto_;
+  CoveredEvents covered_events_;
+  std::vector<bool> is_outage_covered_;  ///< by service, for its latest outage
   /// Start times of outages open at the horizon, by service.
   std::map<std::size_t, double> open_outage_starts_s_;
   std::uint32_t run_index_ = 0;

@@ -21,7 +21,8 @@ std::size_t mean_response_index(const WriteSource& source) {
 GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
                                                  const std::deque<CompiledGroup>& groups,
                                                  const std::vector<CompiledService>& services,
-                                                 const MeasureOptions& options)
+                                                 const MeasureOptions& options,
+                                                 CoveredEvents covered_events)
     : binding_index_by_signal_(model.signals.size()),
       binding_by_measure_(model.measure_names.size()),
       write_tally_by_group_(groups.size(), groups.size()),
@@ -29,7 +30,8 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
       queue_tallies_by_rate_source_(model.signal_functions.size()),
       options_(options),
       rpo_writes_violations_(options.slo_period_s),
-      rpo_time_violations_(options.slo_period_s) {
+      rpo_time_violations_(options.slo_period_s),
+      covered_events_(std::move(covered_events)) {
   for (std::size_t g = 0; g < groups.size(); ++g) {
     if (groups[g].replication_measures) add_tally(*groups[g].replication_measures, g);
     if (groups[g].in_flight_writes) add_tally(*groups[g].in_flight_writes, g);
@@ -474,7 +476,7 @@ void GroupAndSessionObserver::on_reward(const ObserverRunView& snapshot, Measure
       return record_write_loss(write_tallies_[binding.tally_index],
                                binding.event == EventBinding::Event::data_loss, snapshot, amount);
     case EventBinding::Event::unrecoverable_loss:
-      if (in_measurement_window_)
+      if (in_measurement_window_ && covered_events_.contains(snapshot.root_cause))
         write_tallies_[binding.tally_index].unrecoverable_losses_at_s.push_back(snapshot.time_s);
       return;
     case EventBinding::Event::lost_sessions:
@@ -567,11 +569,14 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
       rpo_time_violations_.add_violation_at(loss.t_s);
     }
   };
+  const auto check_if_covered = [&](const WriteLoss& loss) {
+    if (covered_events_.contains(loss.root_fault)) check(loss);
+  };
   for (const WriteLossTally& tally : write_tallies_) {
     if (tally.split_intervals.empty()) {
-      std::ranges::for_each(tally.losses, check);
+      std::ranges::for_each(tally.losses, check_if_covered);
     } else {
-      std::ranges::for_each(merge_split_brain_losses(tally), check);
+      std::ranges::for_each(merge_split_brain_losses(tally), check_if_covered);
     }
     for (const double t_s : tally.unrecoverable_losses_at_s) check({t_s, kUnlimited, kUnlimited});
   }
@@ -581,7 +586,8 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
       if (!write_tallies_[row].losses.empty())
         by_group.push_back(merge_split_brain_losses(write_tallies_[row]));
     }
-    if (by_group.size() > 1) std::ranges::for_each(merge_losses_across_groups(by_group), check);
+    if (by_group.size() > 1)
+      std::ranges::for_each(merge_losses_across_groups(by_group), check_if_covered);
   }
   summary.runs_missing_rpo_writes += within_writes ? 0 : 1;
   summary.runs_missing_rpo_time += within_time ? 0 : 1;

@@ -21,7 +21,7 @@ class GroupAndSessionObserver final : public Observer {
  public:
   GroupAndSessionObserver(const Model& model, const std::deque<CompiledGroup>& groups,
                           const std::vector<CompiledService>& services,
-                          const MeasureOptions& options);
+                          const MeasureOptions& options, CoveredEvents covered_events = {});
 
   /// True if the model has nothing to count, so the observer need not be attached.
   bool has_nothing_to_count() const {
@@ -125,8 +125,8 @@ class GroupAndSessionObserver final : public Observer {
     double current_loss_at_s = kNoTime;           ///< kNoTime: the loss has been flushed
     EventSourceId origin = kNone<EventSourceId>;  ///< root fault of the current loss
     using Loss = WriteLoss;
-    std::vector<Loss> losses;  ///< all losses of this run
-    std::vector<double> unrecoverable_losses_at_s;
+    std::vector<Loss> losses;                       ///< all losses of this run
+    std::vector<double> unrecoverable_losses_at_s;  ///< by events that the RPO covers
     /// Start and end of each split brain. All losses within one interval form a single incident.
     std::vector<std::pair<double, double>> split_intervals;
     QuantileSketch loss_sizes, recovery_points_s;
@@ -220,6 +220,7 @@ class GroupAndSessionObserver final : public Observer {
   bool in_measurement_window_ = false;
   /// Periods with a loss beyond the RPO.
   ViolatedPeriodSet rpo_writes_violations_, rpo_time_violations_;
+  CoveredEvents covered_events_;
   double last_run_lost_writes_ = 0.0;  ///< only of groups with a workload
   std::uint32_t run_index_ = 0;
 };

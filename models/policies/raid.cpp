@@ -432,10 +432,11 @@ std::vector<Parameter> raid_keys() {
               "writes to succeed (Ceph: `min_size`). Default: the number of data disks or chunks."),
         random_time_key("rebuild", "Time to rebuild the data on a disk after it has been replaced.")
             .required(),
-        random_time_key("restore",
-                        "Time to restore the data from backup. The restore starts once all disks "
-                        "are available. Every loss of the array then violates the RPO; to count "
-                        "the lost writes, set `backup` instead.")
+        random_time_key(
+            "restore",
+            "Time to restore the data from backup. The restore starts once all disks "
+            "are available. Every loss of the array then violates the RPO and counts as "
+            "permanent; to model the backup, set `backup` instead.")
             .allow_crew(),
         keyword("rebuilds", keywords_of(RebuildOrder{}),
                 "Whether failed disks are rebuilt in parallel, or one at a time in the order of "

@@ -44,6 +44,8 @@ struct ObjectivesSpec : MapSpec {
   Field<double> rto_s = key("rto");
   Field<double> rpo = key("rpo");
   Field<double> rpo_time_s = key("rpo_time");
+  ListField<TaggedNames> covers = key("covers");
+  Field<double> durability = key("durability");
   Field<double> window_s = key("window");
   MapField<WeeklyWindowSpec> service_hours = key("service_hours");
   MapField<WeeklyWindowSpec> maintenance = key("maintenance");

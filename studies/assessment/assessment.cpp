@@ -101,10 +101,8 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
                         interim_estimates(typical->typical_system, campaign, typical->typical)},
                        typical->typical.runs, assessment);
   }
-  if (single_events != nullptr) {
-    add_permanent_losses(system, campaign, outcome, assessment);
+  if (single_events != nullptr)
     add_incidents(system, campaign, outcome, *single_events, assessment);
-  }
   check_invariants(design, assessment);
   return assessment;
 }
@@ -135,6 +133,11 @@ bool may_lack_rare_causes(const Assessment& assessment) {
          std::ranges::any_of(assessment.groups, may_lack_losses);
 }
 
+const ObjectiveEstimate* find_objective_missed_on_some_event(const Estimates& estimates) {
+  const auto found = std::ranges::find_if(estimates.objectives, is_missed_on_some_event);
+  return found == estimates.objectives.end() ? nullptr : &*found;
+}
+
 const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment) {
   const std::vector<ObjectiveEstimate>& all = assessment.objectives;
   const auto found = std::ranges::find_if(all, [](const auto& o) { return !is_shown(o); });
@@ -146,6 +149,9 @@ std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
   for (const ObjectiveEstimate& o : assessment.objectives) {
     const double shown = is_shown(o) && !is_failing_status(objective_status(o)) ? 1.0 : 0.0;
     rows.push_back({"", "shown:" + key_with_subject(o), {shown, shown, shown}});
+    if (!o.event_verdict) continue;
+    const double met = o.event_verdict->status == EventVerdict::Status::met ? shown : 0.0;
+    rows.push_back({"", "shown:each_event:" + key_with_subject(o), {met, met, met}});
   }
   const AssumptionEffects& effects = assessment.assumption_effects;
   std::set<std::string> keys;

@@ -59,6 +59,9 @@ std::pair<Estimates, Estimates> interim_estimates_by_sampler(const System& syste
 /// True if a confidence interval of a top-level service or a group may be too narrow.
 bool may_lack_rare_causes(const Assessment& assessment);
 
+/// Returns an RTO or RPO that a single event misses, or null.
+const ObjectiveEstimate* find_objective_missed_on_some_event(const Estimates& estimates);
+
 /// Returns an objective that passes but is not shown to be met, or null.
 const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment);
 

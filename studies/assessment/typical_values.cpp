@@ -71,6 +71,10 @@ std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate obj
             after->effective_met_probability());
   objective.met_probability =
       moved(objective.met_probability, before->met_probability, after->met_probability);
+  if (objective.kind == ObjectiveKind::durability &&
+      after->met_probability.high < before->met_probability.low &&
+      after->is_met_on_average == false)
+    objective.is_met_on_average = false;
   if (objective.error_budget && before->error_budget && after->error_budget) {
     Estimate& used = objective.error_budget->share_used;
     const double as_written = used.value;

@@ -62,7 +62,7 @@ void warn_of_missing_services(const LoadedDesigns& inputs) {
 
 Campaign make_campaign(const CompareOptions& options, const Topology& first) {
   Campaign campaign = default_campaign(first);
-  campaign.measure_options = {};  // objectives differ by topology; `nines run` checks them
+  campaign.measure_options = {};  // each design has its own objectives
   campaign.checks_assumptions = true;
   if (options.runs != 0) campaign.runs = options.runs;
   if (options.runs == 0 && !options.monte_carlo_only)
@@ -90,9 +90,9 @@ std::optional<double> parse_regression_tolerance(const CompareOptions& options) 
 }
 
 /// An imported system may be very large, so a CPU budget limits its default number of runs.
-Comparison simulate_designs(const CompareOptions& options,
-                            const std::vector<DesignToCompare>& designs, bool has_import,
-                            Campaign& campaign) {
+Comparison simulate_designs(const CompareOptions& options, std::vector<DesignToCompare> designs,
+                            bool has_import, Campaign& campaign) {
+  for (DesignToCompare& design : designs) design.judges_own_objectives = true;
   const std::uint32_t runs_per_replication =
       has_import && options.runs == 0
           ? fit_comparison_to_cpu_budget(designs, kImportComparisonCpuBudget_s, campaign)

@@ -230,8 +230,8 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, result);
   if (interrupted_exit_code() == 0) {
     disable_forced_exit();
-    status.show("trying typical values", {});
-    check_choice_with_typical_values(purchase, *loaded, {options.threads, &interrupt_flag()});
+    status.show("checking the choice", {});
+    check_choice(purchase, *loaded, {options.threads, &interrupt_flag()});
     status.clear();
   }
   if (options.analyse_sensitivity || !options.report_path.empty())

@@ -384,16 +384,29 @@ std::string format_result(const RunOptions& options, const report::RunReportData
   return report::report_csv(report, output.dataframe_csv);
 }
 
+std::string details_of_summary(const RunOptions& options, const LoadedInput& input,
+                               const report::RunReportData& report) {
+  if (options.output.json || !report::wants_text_output(options.output) ||
+      report.campaign.measure_options.until_first_outage)
+    return {};
+  return report::summary_details_text(report::make_summary(report, summary_options(options, input)),
+                                      report::AnsiStyle(options.output));
+}
+
 int check_objectives(const Assessment& estimates, double required_share,
                      const RunOptions& options) {
   const report::Localiser english(report::Language::english);
   bool has_failed = false;
   for (const ObjectiveEstimate& o : estimates.objectives) {
     has_failed = has_failed || is_failing_status(objective_status(o, required_share));
-    if (is_missed_only_on_rare_events(o, required_share)) {
-      report::print_stderr("--check: warning: {}{} is {}\n", report::objective_label(english, o),
-                           o.subject.empty() ? "" : " of " + o.subject,
-                           report::event_verdict_text(english, o));
+    // If a service misses its own RTO, that objective reports it.
+    if (is_missed_on_some_event(o) && o.event_verdict->objective.target == o.target) {
+      report::print_stderr(
+          "--check: {}{}{} is {}{}\n",
+          o.must_cover_events ? "" : "warning: ", report::objective_label(english, o),
+          o.subject.empty() ? "" : " of " + o.subject,
+          report::event_verdict_text(english, *o.event_verdict),
+          o.must_cover_events ? "" : "; `covers: all` in objectives enforces that");
     }
     if (is_shown(o, required_share)) continue;
     has_failed = has_failed || options.is_strict;
@@ -453,7 +466,9 @@ int execute_run(const RunOptions& options) {
                  summary_with_history(report, summary_options(options, input), backtest),
                  report::AnsiStyle(options.output)));
   } else {
-    print_result(format_result(options, report, elapsed_s, backtest), input, options.output);
+    print_result(format_result(options, report, elapsed_s, backtest) +
+                     details_of_summary(options, input, report),
+                 input, options.output);
   }
   if (!options.report_path.empty() && outcome.summary.runs > 0)
     write_html_report(options, input, report, result, backtest);

@@ -123,8 +123,6 @@ ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstim
   loss.lost_writes_per_year = sum_over_groups(estimates, service, "lost_writes_per_year");
   loss.write_loss_events_per_year = sum_over_groups(estimates, service, "losses_per_year");
   loss.data_losses_per_year = sum_over_groups(estimates, service, "data_losses_per_year");
-  loss.unrecoverable_losses_per_year =
-      sum_over_groups(estimates, service, kUnrecoverableLossesPerYear.key);
   loss.profile = loss_profile(estimates, service.group_indices);
   return loss;
 }

@@ -1,8 +1,6 @@
 // Data loss of a service: the sum over the groups, shards and arrays that it uses.
 #pragma once
 
-#include <cmath>
-
 #include "studies/estimate/estimates.hpp"
 
 namespace nines {
@@ -43,21 +41,12 @@ struct ServiceDataLoss {
   std::optional<Estimate> write_loss_events_per_year;  ///< nullopt: no group tracks write losses
   /// Losses of all replicas; nullopt if that cannot happen.
   std::optional<Estimate> data_losses_per_year;
-
-  /// Losses of all replicas and all backups; nullopt if there is no backup, or one is
-  /// indestructible.
-  std::optional<Estimate> unrecoverable_losses_per_year;
   std::optional<LossProfile> profile;
 
   /// True if the service has replication but no write rate, so lost writes cannot be counted.
   bool lacks_write_rate() const { return write_loss_events_per_year && !lost_writes_per_year; }
 };
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service);
-
-/// Returns the nines of the probability that a year has no permanent loss.
-inline double durability_nines(double losses_per_year) {
-  return 0.0 - std::log10(-std::expm1(-losses_per_year));
-}
 
 /// True if a failure can destroy the data of a member.
 bool may_destroy_data(const CompiledGroup& group);

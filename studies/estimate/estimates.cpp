@@ -9,6 +9,7 @@
 #include "studies/estimate/cost_estimates.hpp"
 #include "studies/estimate/estimators.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
 namespace {
@@ -151,6 +152,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
   if (!campaign.measure_options.until_first_outage) {
     estimates.objectives = evaluate_objectives(system, campaign, summary, estimates.services);
   }
+  set_permanent_losses(system, campaign, estimates);
   return estimates;
 }
 

@@ -199,9 +199,11 @@ struct ServiceEstimates {
   } minor_shares;
   /// The SPOFs and self-recovering outages. Set for top-level services only.
   std::optional<SingleFailureEffects> single_failures;
-  /// These two are always per year, and set for top-level services only.
+  /// Always per year. Set for top-level services only, if single events were tried.
   std::optional<IncidentTable> incidents;
-  std::optional<Estimate> permanent_losses_per_year;  ///< nullopt: it stores no data
+  /// These two are set for a top-level service whose groups can lose all replicas.
+  std::optional<Estimate> permanent_losses_per_year;
+  std::optional<Estimate> durability_nines;
   /// Groups that the service uses, as indices in `Estimates::groups`.
   std::vector<std::size_t> group_indices;
   bool failed_requests_count_against_slo = false;
@@ -284,7 +286,7 @@ struct ErrorBudget {
 
 struct ObjectiveEstimate : Objective {
   Estimate met_probability;  ///< probability that a run, or an SLO window, meets the objective
-  /// For availability and request objectives: whether the mean over all runs meets the target. One
+  /// For an SLO or a durability objective: whether the mean over all runs meets the target. One
   /// disaster can spoil the mean although most runs meet the target, and the reverse is possible.
   std::optional<bool> is_met_on_average = {};
   /// For an availability objective: the probability that both uptime and the share of successful
@@ -294,7 +296,7 @@ struct ObjectiveEstimate : Objective {
   /// downtime alone does not explain that.
   bool failed_requests_exceed_error_budget = false;
   std::optional<ErrorBudget> error_budget = {};  ///< for availability and request objectives
-  /// A default run ended within its first block, or may lack outages that would miss the objective.
+  /// The runs were too few, or may lack outages or losses that would miss the objective.
   bool has_too_few_runs = false;
 
   /// The topology has ideal defaults, and was not simulated with typical values in their place.

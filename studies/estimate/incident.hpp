@@ -1,9 +1,11 @@
 // An incident is one kind of event, with what it does to one service. ../incidents estimates them.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "engine/statistics/confidence_interval.hpp"
@@ -23,13 +25,14 @@ struct TypicalAndBad {
 
 /// A disruption, or a failure mode of any `count` of some equal components.
 struct IncidentEvent {
-  Cause cause;                               ///< of the first such component
+  Cause cause;                               ///< of one such component, in the incident's role
   std::vector<std::string> components = {};  ///< empty for a disruption
   std::size_t count = 1;
 };
 
-/// Tells apart equal components of which only some are needed, such as a primary and its replicas.
-enum class IncidentRole : unsigned char { any, active, standby };
+/// Tells apart equal components of which only some are needed, such as a primary and its replicas,
+/// and the bad releases from the others.
+enum class IncidentRole : unsigned char { any, active, standby, bad_release };
 
 struct Incident {
   std::vector<IncidentEvent> events;
@@ -39,18 +42,29 @@ struct Incident {
   TypicalAndBad outage_s = {};  ///< the longest outage of an occurrence
   TypicalAndBad recovery_point_s = {};
   double permanent_share = 0.0;  ///< of the occurrences, those that lose all data for good
+  std::vector<std::string> groups_lost_for_good = {};  ///< in most occurrences of a single event
 
   // Its parts of the yearly figures. What needs a second failure counts for the combination.
   double downtime_per_year_s = 0.0;
+  double outages_per_year = 0.0;
   double lost_writes_per_year = 0.0;
+  double data_losses_per_year = 0.0;  ///< of all replicas
   double permanent_losses_per_year = 0.0;
 
   /// By RTO and RPO: the share of the occurrences that miss it. Empty for a combination.
   std::map<ObjectiveKind, Estimate> miss_shares = {};
   /// The verdict on the RTO would differ if an exponential repair time always took its mean.
   bool is_decided_by_repair_distribution = false;
+  bool is_covered = true;  ///< false: `objectives.covers` exempts it from the RTO and RPO
 
   bool is_combination() const { return events.size() > 1 || events.front().count > 1; }
+  bool loses_data_for_good() const { return permanent_share > kToleratedMissShare; }
+  /// Orders by permanent loss, then by how long the service is down or how far it is set back.
+  auto severity() const {
+    return std::tuple(loses_data_for_good(),
+                      loses_data_for_good() ? permanent_losses_per_year : 0.0,
+                      std::max(outage_s.bad, recovery_point_s.bad), downtime_per_year_s);
+  }
 };
 
 struct IncidentTable {
@@ -66,6 +80,9 @@ struct EventVerdict {
   Status status = Status::met;
   /// Unset if all events meet the objective, or if there were too few trials.
   std::optional<Incident> worst = {};
+  Objective objective = {};           ///< that of the service which `worst` harms
+  bool needs_typical_values = false;  ///< only in place of the ideal defaults does `worst` miss it
+  std::size_t other_miss_count = 0;   ///< of the service's other events, those that miss it too
 };
 
 }  // namespace nines

@@ -9,6 +9,7 @@
 #include "models/measures/state_measures.hpp"
 #include "models/mechanisms/failures/experiment.hpp"
 #include "models/mechanisms/maintenance/maintenance.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
 namespace {
@@ -194,6 +195,16 @@ std::vector<ServiceMeasure> make_request_measures() {
        }}};
 }
 
+std::vector<ServiceMeasure> make_durability_measures() {
+  return {{{kPermanentLossesMeasure,
+            "Number of times per year that all replicas and backups of some data are lost."},
+           kFieldsOf<&S::permanent_losses_per_year>},
+          {{"durability_nines",
+            "Probability that a year has no permanent loss of data, as a number of nines.",
+            MeasureKind::amount, true},
+           kFieldsOf<&S::durability_nines>}};
+}
+
 std::vector<GroupMeasure> make_failover_measures() {
   using X = ExactGroup;
   return {
@@ -317,7 +328,8 @@ std::optional<Estimate> MeasureFieldPointers::estimate() const {
 }
 
 const std::vector<ServiceMeasure>& service_measures() {
-  static const auto measures = joined_measures(make_outage_measures(), make_request_measures());
+  static const auto measures = joined_measures(
+      joined_measures(make_outage_measures(), make_request_measures()), make_durability_measures());
   return measures;
 }
 

@@ -211,7 +211,7 @@ const std::vector<std::string>& known_measure_keys() {
     for (const Measure* const measure : all_measures()) all.emplace_back(measure->key);
     using enum ObjectiveKind;
     for (const ObjectiveKind kind :
-         {availability, requests, rto, rpo_writes, rpo_time, experiments}) {
+         {availability, requests, rto, rpo_writes, rpo_time, experiments, durability}) {
       all.push_back(fmt::format("objective_{}_met", key_of(kind)));
     }
     return all;

@@ -156,7 +156,11 @@ const char* name_of(ObjectiveStatus status) {
 }
 
 ObjectiveStatus objective_status(const ObjectiveEstimate& objective, double required_share) {
-  if (objective.met_probability.value < required_share) return ObjectiveStatus::missed;
+  if (objective.kind == ObjectiveKind::durability)
+    return objective.is_met_on_average == true ? ObjectiveStatus::met : ObjectiveStatus::missed;
+  if (objective.met_probability.value < required_share ||
+      (objective.must_cover_events && is_missed_on_some_event(objective)))
+    return ObjectiveStatus::missed;
   if (objective.failed_requests_exceed_error_budget ||
       objective.effective_met_probability().value < required_share)
     return ObjectiveStatus::missed_by_requests;
@@ -166,7 +170,7 @@ ObjectiveStatus objective_status(const ObjectiveEstimate& objective, double requ
 
 bool hides_violations_of(const Assumption& assumption, const Objective& objective) {
   return assumption.hides_violations && objective.kind != ObjectiveKind::experiments &&
-         objective.is_rpo() == (assumption.idealisation->harm == HiddenHarm::lost_writes);
+         objective.is_about_data() == (assumption.idealisation->harm == HiddenHarm::lost_writes);
 }
 
 bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share) {
@@ -180,7 +184,8 @@ bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double re
 }
 
 bool is_shown(const ObjectiveEstimate& objective, double required_share) {
-  if (objective.has_too_few_runs || objective.has_unchecked_assumptions)
+  if (objective.has_too_few_runs || objective.has_unchecked_assumptions ||
+      is_open_on_covered_events(objective))
     return is_failing_status(objective_status(objective, required_share));
   return !is_missed_with_typical_values(objective, required_share) &&
          !objective.has_unsimulated_violations;
@@ -206,7 +211,7 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     objectives.back().has_too_few_runs =
         campaign.sampling == Sampling::as_needed &&
         summary.runs < std::min<std::uint64_t>(kRunsPerBlock, campaign.runs);
-    if (objective->kind == rto || objective->is_rpo())
+    if (objective->is_rto_or_rpo())
       objectives.back().share_required_by_plan = campaign.required_share_for_recovery;
     evaluate_objective_means(campaign, services, objectives.back());
     if (objective->window_s)

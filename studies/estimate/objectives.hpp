@@ -37,19 +37,21 @@ ObjectiveStatus objective_status(const ObjectiveEstimate& objective,
                                  double required_share_of_runs = kDefaultRequiredShareOfRuns);
 inline bool is_failing_status(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
 
-/// True if enough runs meet an RTO or RPO, although some single event misses it.
-inline bool is_missed_only_on_rare_events(const ObjectiveEstimate& objective,
-                                          double required_share) {
-  return objective.event_verdict &&
-         objective.event_verdict->status == EventVerdict::Status::missed &&
-         !is_failing_status(objective_status(objective, required_share));
+inline bool is_missed_on_some_event(const ObjectiveEstimate& objective) {
+  return objective.event_verdict && objective.event_verdict->status == EventVerdict::Status::missed;
+}
+/// True if an RTO or RPO must cover single events, and their trials are missing or undecided.
+inline bool is_open_on_covered_events(const ObjectiveEstimate& objective) {
+  return objective.must_cover_events &&
+         (!objective.event_verdict ||
+          objective.event_verdict->status == EventVerdict::Status::not_shown);
 }
 
 /// True if `assumption` may hide every violation of `objective`.
 bool hides_violations_of(const Assumption& assumption, const Objective& objective);
 bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share);
 /// False if the objective passes, but typical values would miss it or were not tried, the way to
-/// miss it is not simulated, or there were too few runs.
+/// miss it is not simulated, or there were too few runs or trials.
 bool is_shown(const ObjectiveEstimate& objective,
               double required_share = kDefaultRequiredShareOfRuns);
 /// Returns "met", "missed" or "not_shown": the verdict of `--check --strict`.

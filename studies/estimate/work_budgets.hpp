@@ -24,8 +24,9 @@ inline constexpr double kMaxDefaultBlockCpu_s = 10.0;  ///< and a slower block
 
 // Its trials of single events.
 inline constexpr double kEventTrialsCpuBudget_s = 0.2;
-inline constexpr double kMaxEventTrialsCpu_s = 1.0;  ///< to try each kind of event often enough
-inline constexpr double kMaxJudgedEventTrialsCpu_s = 10.0;  ///< the same, with an RTO or RPO
+inline constexpr double kBriefEventTrialsCpuBudget_s = 0.02;  ///< of one among many designs
+inline constexpr double kMaxEventTrialsCpu_s = 1.0;  ///< to try each kind, and to decide verdicts
+inline constexpr double kMaxJudgedEventTrialsCpu_s = 10.0;  ///< to try each, with an RTO or RPO
 
 // The check of a fixed number of runs for rare causes.
 inline constexpr double kMinCpuForRareCauseCheck_s = 1.0;  ///< a few quicker runs are not checked

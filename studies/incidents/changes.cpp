@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
+#include "studies/estimate/data_loss.hpp"
+#include "studies/incidents/table.hpp"
 
 namespace nines {
 namespace {
@@ -18,12 +20,9 @@ bool is_same_event(const IncidentEvent& a, const IncidentEvent& b) {
                                                         contains(b.components, a.cause.subject))));
 }
 
-/// A lone server corresponds to the active one of a pair.
 std::optional<Incident> find_same_incident(const IncidentTable& table, const Incident& row) {
   for (const Incident& other : table.rows) {
-    if ((other.role == IncidentRole::standby) == (row.role == IncidentRole::standby) &&
-        std::ranges::is_permutation(other.events, row.events, is_same_event))
-      return other;
+    if (is_same_incident(other, row)) return other;
   }
   return std::nullopt;
 }
@@ -41,7 +40,54 @@ bool has_changed_clearly(const IncidentChanges::Row& row) {
          (is_harmful && differ(a.per_year.value, b.per_year.value));
 }
 
-IncidentChanges compare_tables(const Model& baseline_model, const ServiceEstimates& a,
+/// Returns the longest mean restore of the backups that the service gains, if it gains any.
+std::optional<double> longest_added_restore_s(const System& before, const System& after,
+                                              const std::vector<std::string>& storage_groups) {
+  std::optional<double> longest_s;
+  for (const CompiledGroup& group : after.groups) {
+    if (group.backups.empty() || !contains(storage_groups, group.name)) continue;
+    const auto old = std::ranges::find(before.groups, group.name, &CompiledGroup::name);
+    if (old == before.groups.end() || old->backups.size() >= group.backups.size()) continue;
+    for (const CompiledBackup& backup : group.backups) {
+      const auto has_its_name = [&](const CompiledBackup& b) {
+        return b.spec.name.name == backup.spec.name.name;
+      };
+      if (std::ranges::none_of(old->backups, has_its_name))
+        longest_s = std::max(longest_s.value_or(0.0), backup.spec.restore->mean());
+    }
+  }
+  return longest_s;
+}
+
+/// A restore from an added backup may be slower because that backup is newer. It also sets how long
+/// a group needs to start again empty.
+IncidentChanges::Restores find_restores(const ServiceEstimates& a, const ServiceEstimates& b,
+                                        std::optional<double> added_restore_s) {
+  IncidentChanges::Restores restores;
+  double lost_writes = b.incidents->other_lost_writes_per_year;
+  for (const Incident& after : b.incidents->rows) lost_writes += after.lost_writes_per_year;
+  for (const Incident& after : b.incidents->rows) {
+    const Incident before = find_same_incident(*a.incidents, after).value_or(Incident{});
+    if (after.permanent_share < before.permanent_share - kToleratedMissShare) {
+      restores.added_downtime_per_year_s +=
+          std::max(0.0, after.downtime_per_year_s - before.downtime_per_year_s);
+    } else if (added_restore_s && after.data_losses_per_year > 0.5 * after.outages_per_year) {
+      restores.added_downtime_per_year_s += after.data_losses_per_year * *added_restore_s;
+    } else {
+      continue;
+    }
+    if (after.downtime_per_year_s > 0)
+      restores.downtime_share += after.downtime_per_year_s / b.downtime_per_year_s.value;
+    if (lost_writes > 0) restores.lost_writes_share += after.lost_writes_per_year / lost_writes;
+  }
+  // The rows that a table omits are taken to be like those that it lists.
+  const double omitted_s = std::min(b.incidents->other_downtime_per_year_s,
+                                    kMaxOmittedIncidentShare * b.downtime_per_year_s.value);
+  restores.added_downtime_per_year_s += restores.downtime_share * omitted_s;
+  return restores;
+}
+
+IncidentChanges compare_tables(const System& baseline_system, const ServiceEstimates& a,
                                const ServiceEstimates& b) {
   IncidentChanges changes{a.name};
   const auto& losses_before = a.permanent_losses_per_year;
@@ -52,16 +98,20 @@ IncidentChanges compare_tables(const Model& baseline_model, const ServiceEstimat
     const std::optional<Incident> before = find_same_incident(*a.incidents, after);
     changes.rows.push_back({before, after});
     const double growth = after.permanent_share - (before ? before->permanent_share : 0.0);
-    if (growth < -kToleratedMissShare && after.downtime_per_year_s > 0) {
-      changes.downtime_share_of_new_restores +=
-          after.downtime_per_year_s / b.downtime_per_year_s.value;
-    }
-    if (growth < kClearPermanentShareChange || after.is_combination() || !losses_before ||
-        changes.newly_permanent)
+    // The service may have lost other data for good before.
+    const auto used_to_survive = [&](const std::string& group) {
+      return before && !contains(before->groups_lost_for_good, group) &&
+             !before->groups_lost_for_good.empty() &&
+             std::ranges::count(baseline_system.groups, group, &CompiledGroup::name) > 0;
+    };
+    const bool is_new_loss = growth >= kClearPermanentShareChange ||
+                             std::ranges::any_of(after.groups_lost_for_good, used_to_survive);
+    if (!is_new_loss || after.is_combination() || !losses_before || changes.newly_permanent)
       continue;
     // A renamed component is no new risk.
     const Cause& cause = after.events.front().cause;
-    if (find_trigger(baseline_model, key_of(cause)) == cause) changes.newly_permanent = after;
+    if (find_trigger(*baseline_system.model, key_of(cause)) == cause)
+      changes.newly_permanent = after;
   }
   for (const Incident& before : a.incidents->rows) {
     if (!find_same_incident(*b.incidents, before)) changes.rows.push_back({before, {}});
@@ -77,14 +127,26 @@ IncidentChanges compare_tables(const Model& baseline_model, const ServiceEstimat
 
 }  // namespace
 
-std::vector<IncidentChanges> compare_incidents(const Model& baseline_model,
+bool is_same_incident(const Incident& a, const Incident& b) {
+  const auto role_of = [](const Incident& i) {
+    return i.role == IncidentRole::active ? IncidentRole::any : i.role;
+  };
+  return role_of(a) == role_of(b) && std::ranges::is_permutation(a.events, b.events, is_same_event);
+}
+
+std::vector<IncidentChanges> compare_incidents(const System& baseline_system,
                                                const Estimates& baseline,
+                                               const System& alternative_system,
                                                const Estimates& alternative) {
   std::vector<IncidentChanges> all;
   for (const ServiceEstimates& a : baseline.services) {
     const auto b = std::ranges::find(alternative.services, a.name, &ServiceEstimates::name);
-    if (a.incidents && b != alternative.services.end() && b->incidents)
-      all.push_back(compare_tables(baseline_model, a, *b));
+    if (!a.incidents || b == alternative.services.end() || !b->incidents) continue;
+    all.push_back(compare_tables(baseline_system, a, *b));
+    all.back().restores = find_restores(
+        a, *b,
+        longest_added_restore_s(baseline_system, alternative_system,
+                                service_data_loss(alternative, *b).storage_group_names));
   }
   return all;
 }

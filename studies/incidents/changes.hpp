@@ -17,13 +17,25 @@ struct IncidentChanges {
   std::optional<std::pair<Estimate, Estimate>> permanent_losses = {};
   /// A single event that the data survived before, and no longer does.
   std::optional<Incident> newly_permanent = {};
-  /// The share of the new downtime in incidents that used to lose the data for good.
-  double downtime_share_of_new_restores = 0.0;
+  /// Restores that protect the data are no regression: those that take the place of permanent
+  /// losses, and those from an added backup.
+  struct Restores {
+    double added_downtime_per_year_s = 0.0;  ///< at most
+    // The shares that their incidents have in the alternative.
+    double downtime_share = 0.0;
+    double lost_writes_share = 0.0;
+  };
+  Restores restores = {};
 };
 
+/// True if both are the same events, in two designs. A lone server corresponds to the active one of
+/// a pair.
+bool is_same_incident(const Incident& a, const Incident& b);
+
 /// Returns an entry for each service that has a table of incidents in both designs.
-std::vector<IncidentChanges> compare_incidents(const Model& baseline_model,
+std::vector<IncidentChanges> compare_incidents(const System& baseline_system,
                                                const Estimates& baseline,
+                                               const System& alternative_system,
                                                const Estimates& alternative);
 
 /// True if an event newly destroys the data, or permanent losses clearly grow by over `margin`.

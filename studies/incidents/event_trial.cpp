@@ -25,6 +25,7 @@ ObservedRun::ObservedRun(const System& system, const SimulatorOptions& options)
     const auto& measures = system.groups[g].replication_measures;
     if (!measures) continue;
     group_by_measure_[measures->lost_writes] = g;
+    group_by_measure_[measures->data_losses] = g;
     group_by_measure_[measures->unrecoverable_losses] = g;
     if (measures->lost_writes != kNone<MeasureId>) write_history_by_group[g];
   }
@@ -69,6 +70,8 @@ void ObservedRun::on_reward(const ObserverRunView& snapshot, MeasureId measure, 
     losses.push_back({.group = g, .root_cause = snapshot.root_cause});
   if (measure == system_.groups[g].replication_measures->lost_writes) {
     losses.back().writes += amount;
+  } else if (measure == system_.groups[g].replication_measures->data_losses) {
+    losses.back().is_of_all_replicas = true;
   } else {
     losses.back().is_permanent = true;
   }
@@ -88,9 +91,16 @@ EventTrial::EventTrial(const System& system, const RareEventSourceList& sources,
 
 double EventTrial::override_duration_s(const DrawContext& site, DistributionId distribution,
                                        double drawn_s) {
-  return repair_ == Repair::takes_its_mean && site.event_source == event_
+  return course_ == Course::repair_takes_its_mean && site.event_source == event_
              ? model_.distribution(distribution).mean()
              : drawn_s;
+}
+
+std::size_t EventTrial::override_choice(const DrawContext& site, ReactionId reaction,
+                                        std::span<const double> weights, std::size_t drawn) {
+  if (!sources_.may_spoil_disruption(reaction, weights) || !is_own(site.root_cause)) return drawn;
+  bad_release_probability_ = weights[1];
+  return course_ == Course::release_is_bad ? 1 : 0;
 }
 
 void EventTrial::on_event_begin(double, EventSourceId source) {
@@ -136,7 +146,8 @@ void EventTrial::end_outage(std::size_t service, double until_s) {
 void EventTrial::add_loss(const ObservedRun::Loss& loss) {
   for (const std::size_t service : services_by_group_[loss.group]) {
     EventImpact& impact = impacts_[service];
-    impact.is_permanent_loss |= loss.is_permanent;
+    impact.loses_all_replicas |= loss.is_of_all_replicas;
+    if (loss.is_permanent) add_unique(impact.groups_lost_for_good, loss.group);
     if (!(loss.writes > 0)) continue;
     if (system_.groups[loss.group].replication_measures->has_workload())
       impact.lost_writes += loss.writes;
@@ -186,15 +197,16 @@ void EventTrial::give_up(double end_s) {
   for (const auto& [group, history] : branch_.write_history_by_group) {
     for (const auto& doomed : system_.groups[group].replication_measures->doomed) {
       const double writes = doomed.lost_if_run_ends(branch_.simulator, end_s);
-      if (writes > 0) add_loss({group, writes});
+      if (writes > 0) add_loss({.group = group, .writes = writes});
     }
   }
 }
 
 EventTrial::Impacts EventTrial::run(const ObservedRun& trunk, EventSourceId event,
-                                    std::uint64_t seed, Repair repair) {
+                                    std::uint64_t seed, Course course) {
   event_ = event;
-  repair_ = repair;
+  course_ = course;
+  bad_release_probability_ = 0.0;
   occurrences_ = 0;
   failed_modes_.clear();
   const bool is_failure = sources_.is_failure_mode(event);

@@ -1,7 +1,8 @@
 // An event trial forks an ordinary run, lets one event happen, and follows it until the system has
 // recovered. All else goes on as usual, so it may find a broken standby or meet another failure.
 //
-// In this folder, single_events.hpp chooses the trials, and table.hpp turns them into incidents.
+// In this folder, single_events.hpp chooses the trials, trial_tally.hpp turns them into incidents,
+// table.hpp adds the combinations, and verdicts.hpp judges them.
 #pragma once
 
 #include <map>
@@ -18,7 +19,8 @@ struct EventImpact {
   bool is_still_down = false;  ///< when the trial gave up
   double lost_writes = 0.0;
   double recovery_point_s = 0.0;
-  bool is_permanent_loss = false;
+  bool loses_all_replicas = false;
+  std::vector<std::size_t> groups_lost_for_good = {};
 };
 
 /// A run that is simulated instant by instant, with the outages and losses of the latest.
@@ -32,6 +34,7 @@ class ObservedRun final : Observer {
   struct Loss {
     std::size_t group = 0;
     double writes = 0.0;
+    bool is_of_all_replicas = false;
     bool is_permanent = false;
     EventSourceId root_cause{};
   };
@@ -61,21 +64,22 @@ class ObservedRun final : Observer {
 
 class EventTrial final : DrawHook {
  public:
-  enum class Repair : unsigned char { as_drawn, takes_its_mean };
+  /// A release is good unless the trial says otherwise.
+  enum class Course : unsigned char { as_drawn, repair_takes_its_mean, release_is_bad };
   using Impacts = std::map<std::size_t, EventImpact>;  ///< by top-level service, if it is harmed
 
   EventTrial(const System& system, const RareEventSourceList& sources, const EventKinds& kinds,
              const SimulatorOptions& options);
   /// Lets `event`, which must be pending in `trunk`, happen now.
-  Impacts run(const ObservedRun& trunk, EventSourceId event, std::uint64_t seed, Repair repair);
+  Impacts run(const ObservedRun& trunk, EventSourceId event, std::uint64_t seed, Course course);
+  /// Returns the probability that the event of the latest trial is a bad release.
+  double bad_release_probability() const { return bad_release_probability_; }
   std::uint64_t event_count() const { return branch_.simulator.event_count(); }
 
  private:
   double override_duration_s(const DrawContext&, DistributionId, double drawn_s) override;
-  std::size_t override_choice(const DrawContext&, ReactionId, std::span<const double>,
-                              std::size_t drawn) override {
-    return drawn;
-  }
+  std::size_t override_choice(const DrawContext&, ReactionId, std::span<const double> weights,
+                              std::size_t drawn) override;
   void on_event_begin(double now_s, EventSourceId source) override;
   bool is_own(EventSourceId root_cause) const;
   bool is_own_outage(const ObservedRun::AvailabilityChange& change);
@@ -96,7 +100,8 @@ class EventTrial final : DrawHook {
 
   // State of the current trial.
   EventSourceId event_{};
-  Repair repair_{};
+  Course course_{};
+  double bad_release_probability_ = 0.0;
   int occurrences_ = 0;
   bool is_own_instant_ = false;
   std::vector<FailureModeId> failed_modes_;  ///< by the event, at once or later

@@ -7,9 +7,9 @@
 #include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
-#include "studies/incidents/event_trial.hpp"
-#include "studies/rare_events/estimates/histogram.hpp"
+#include "studies/incidents/trial_tally.hpp"
 #include "studies/rare_events/sampling/rare_draws.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 
 namespace nines {
 namespace {
@@ -17,76 +17,11 @@ namespace {
 constexpr std::uint32_t kFirstEventTrialRunNumber = 0xD4000000U;
 // This many trials without a miss put the upper limit of its share below a tenth.
 constexpr std::size_t kMinTrialsOfEvent = 48;
+constexpr std::size_t kTrialsOfEachComponent = 8;
 constexpr std::size_t kMaxTrialsOfEvent = 4'000;
 // An event that has done no harm in this many trials gets only a share of the further ones.
 constexpr std::size_t kTrialsOfHarmlessEvent = 200;
 constexpr double kHarmlessEventTrialShare = 0.1;
-
-bool has_recovery_objective(const Objectives& objectives) {
-  return objectives.find_any(ObjectiveKind::rto) || objectives.rpo_s || objectives.rpo_writes;
-}
-
-/// The weighted trials of one kind of event in one role, as one service saw them.
-class TrialTally {
- public:
-  /// Only for a trial that harms the service. The others follow from the total weight.
-  void add(double weight, const EventImpact& impact, const EventImpact& with_mean_repair,
-           const Objectives& objectives, std::optional<double> rto_s) {
-    harmful_ += weight;
-    add_to_histogram(outages_s_, 0, {impact.longest_outage_s, weight, impact.is_still_down});
-    add_to_histogram(recovery_points_s_, 0, {impact.recovery_point_s, weight});
-    downtime_s_ += weight * impact.downtime_s;
-    lost_writes_ += weight * impact.lost_writes;
-    permanent_ += impact.is_permanent_loss ? weight : 0.0;
-    // Times are differences of large numbers, so one that equals its limit may seem to exceed it.
-    const auto weight_if_above = [&](double amount, double limit) {
-      return amount > (1.0 + 1e-7) * limit ? weight : 0.0;
-    };
-    const double all = impact.is_permanent_loss ? kNever : 0.0;
-    if (const auto limit = objectives.rpo_writes) {
-      // Without a write rate, a loss shows only in its recovery point.
-      const double lost = *limit == 0 ? impact.recovery_point_s : impact.lost_writes;
-      misses_[ObjectiveKind::rpo_writes] += weight_if_above(all + lost, *limit);
-    }
-    if (const auto limit_s = objectives.rpo_s)
-      misses_[ObjectiveKind::rpo_time] += weight_if_above(all + impact.recovery_point_s, *limit_s);
-    if (!rto_s) return;
-    misses_[ObjectiveKind::rto] += weight_if_above(impact.longest_outage_s, *rto_s);
-    rto_misses_with_mean_repair_ += weight_if_above(with_mean_repair.longest_outage_s, *rto_s);
-  }
-
-  /// `trials.x` is the weight of all trials, and `trials.y` of those that found the service down.
-  void fill(const BivariateRunSums& trials, double confidence, Incident& row) {
-    const auto quantiles = [&](WeightedHistogram& histogram, double total) {
-      if (total > harmful_) add_to_histogram(histogram, 0, {0.0, total - harmful_});
-      return typical_and_bad(histogram);
-    };
-    const double while_up = std::max(harmful_, trials.x - trials.y);
-    row.outage_s = quantiles(outages_s_, while_up);
-    row.recovery_point_s = quantiles(recovery_points_s_, trials.x);
-    row.permanent_share = permanent_ / trials.x;
-    row.downtime_per_year_s = row.per_year.value * downtime_s_ / trials.x;
-    row.lost_writes_per_year = row.per_year.value * lost_writes_ / trials.x;
-    row.permanent_losses_per_year = row.per_year.value * row.permanent_share;
-    for (const auto& [objective, weight] : misses_) {
-      const double total = objective == ObjectiveKind::rto ? while_up : trials.x;
-      const double size = effective_sample_size(trials) * total / trials.x;
-      const double share = std::min(1.0, weight / total);
-      row.miss_shares[objective] = estimate_proportion(share * size, size, confidence);
-      if (objective != ObjectiveKind::rto) continue;
-      row.is_decided_by_repair_distribution =
-          (share > kToleratedMissShare) !=
-          (rto_misses_with_mean_repair_ > kToleratedMissShare * total);
-    }
-  }
-
- private:
-  double harmful_ = 0.0;
-  WeightedHistogram outages_s_, recovery_points_s_;
-  double downtime_s_ = 0.0, lost_writes_ = 0.0, permanent_ = 0.0;
-  std::map<ObjectiveKind, double> misses_;
-  double rto_misses_with_mean_repair_ = 0.0;
-};
 
 /// The events of one kind that concern the same services.
 struct EventClass {
@@ -95,13 +30,56 @@ struct EventClass {
   bool is_scheduled = false;
   double expected_per_run = 0.0;
   std::vector<std::size_t> services_with_roles = {};
+  bool has_roles_of_group = false;  ///< otherwise a component is active if the service needs it
+  std::map<Viewpoint, EventSourceId> example_by_role = {};  ///< as a run begins
   double in_this_run = 0.0;
   BivariateRunSums per_run = {};
-  BivariateRunSums all_trials = {};
-  std::map<Viewpoint, BivariateRunSums> trials_by_role = {};
-  std::map<Viewpoint, double> weight_while_down = {};
-  std::map<Viewpoint, TrialTally> tallies = {};
+  double bad_release_probability = 0.0;
+  TrialWeights weights = {};  ///< whatever the service and the role
+  std::size_t trial_count = 0;
+  std::map<Viewpoint, TrialWeights> weights_by_role = {};
+  std::map<Viewpoint, std::map<EventSourceId, double>> weight_while_down = {};
+  std::map<Viewpoint, std::vector<HarmfulTrial>> harmful = {};
 };
+
+bool has_open_verdict(const SingleEvents& events) {
+  for (const auto& [service, rows] : events.by_service) {
+    for (const SingleEvents::Row& row : rows) {
+      for (const auto& [objective, share] : row.incident.miss_shares) {
+        if (row.incident.is_covered && share.low <= kToleratedMissShare &&
+            share.high > kToleratedMissShare)
+          return true;
+      }
+    }
+  }
+  return false;
+}
+
+/// Returns the variable that says so, for each component that is either active or a standby.
+std::map<std::uint32_t, VariableId> find_role_variables(const System& system) {
+  std::map<std::uint32_t, VariableId> variables;
+  std::set<std::uint32_t> in_several_groups;
+  for (const CompiledGroup& group : system.groups) {
+    for (const CompiledGroup::Member& member : group.members) {
+      if (group.roles.active_count == 0 || member.component == nullptr ||
+          member.active == kNone<VariableId>)
+        continue;
+      const auto component = static_cast<std::uint32_t>(member.component->id);
+      if (!variables.emplace(component, member.active).second) in_several_groups.insert(component);
+    }
+  }
+  for (const std::uint32_t component : in_several_groups) variables.erase(component);
+  return variables;
+}
+
+/// Typical values must count overload as `system` does.
+OverloadEffect overload_effect_in(const System& system) {
+  const auto counts_overload = [](const CompiledService& service) {
+    return service.available_and_not_overloaded != kNone<SignalId>;
+  };
+  return std::ranges::any_of(system.services, counts_overload) ? OverloadEffect::is_downtime
+                                                               : OverloadEffect::degrades;
+}
 
 class SingleEventSampler {
  public:
@@ -122,8 +100,7 @@ class SingleEventSampler {
         fork_us_(3.0 + 0.03 * static_cast<double>(model_.event_source_count())),
         rng_state_(campaign.seed) {
     const Objectives& objectives = campaign.measure_options.objectives;
-    max_cpu_s_ =
-        has_recovery_objective(objectives) ? kMaxJudgedEventTrialsCpu_s : kMaxEventTrialsCpu_s;
+    max_cpu_s_ = objectives.has_rto_or_rpo() ? kMaxJudgedEventTrialsCpu_s : kMaxEventTrialsCpu_s;
     for (std::size_t s = 0; s < system.services.size(); ++s) {
       if (!system.services[s].parent_service_index)
         rto_s_by_service_[s] = objectives.for_service(system.services[s].name).rto_s;
@@ -132,7 +109,7 @@ class SingleEventSampler {
     find_roles();
   }
 
-  SingleEvents sample() {
+  SingleEvents sample(double budget_s) {
     // A run gets as many moments as keep its own cost below that of its trials.
     const double run_us =
         model_.expected_events_per_s() * (start_s_ + campaign_.horizon_s) * event_us_;
@@ -142,11 +119,26 @@ class SingleEventSampler {
     std::size_t min_moments = kMinTrialsOfEvent;
     for (const EventClass& c : classes_)
       min_moments = std::max(min_moments, kMinTrialsOfEvent * c.services_with_roles.size());
-    while (!must_stop() && (moments_ < min_moments ||
-                            (moments_ < kMaxTrialsOfEvent && cpu_s() < kEventTrialsCpuBudget_s)))
+    while (!must_stop() &&
+           (moments_ < min_moments || (moments_ < kMaxTrialsOfEvent && cpu_s() < budget_s)))
       simulate_run();
-    SingleEvents result{{}, moments_ >= min_moments};
-    for (EventClass& c : classes_) add_rows(c, result);
+    while (!must_stop() && moments_ < moments_to_try_each_component() &&
+           cpu_s() < kMaxEventTrialsCpu_s)
+      simulate_run();
+    SingleEvents result{rows(), {}, moments_ >= min_moments};
+    while (!must_stop() && cpu_s() < kMaxEventTrialsCpu_s && has_open_verdict(result)) {
+      for (const std::size_t so_far = moments_; moments_ < 2 * so_far && !must_stop();)
+        simulate_run();
+      result.by_service = rows();
+    }
+    for (const EventClass& c : classes_) {
+      const EventSourceId event = c.events.front();
+      const double count =
+          sources_.is_failure_mode(event) ? static_cast<double>(c.events.size()) : 1.0;
+      if (c.per_run.x > 0)
+        result.per_year_by_kind[kinds_[event]] = scaled(frequency(c), 1.0 / count);
+    }
+    result.cpu_s = cpu_s();
     return result;
   }
 
@@ -162,6 +154,14 @@ class SingleEventSampler {
            (other_cpu_us_ + 0.008 * static_cast<double>(roles_.step_count()) +
             event_us_ * static_cast<double>(trunk_.simulator.event_count() + trial_.event_count()));
   }
+  /// One of many equal components may miss an objective, though the others do not.
+  std::size_t moments_to_try_each_component() const {
+    std::size_t most = 0;
+    for (const EventClass& c : classes_)
+      most = std::max(most, c.harmful.empty() ? 0 : c.events.size());
+    return campaign_.measure_options.objectives.has_rto_or_rpo() ? kTrialsOfEachComponent * most
+                                                                 : 0;
+  }
   bool must_stop() const { return cancelled_ || cpu_s() > max_cpu_s_; }
   double next_uniform() { return to_uniform(rng_state_ = hash_mix(rng_state_)); }
   std::uint32_t component_of(EventSourceId mode) const {
@@ -174,14 +174,14 @@ class SingleEventSampler {
       for (const CompiledComponent* c : system_.services[s].relevant_components.in_name_order())
         users[index(c->id)] += hash_mix(s + 1);
     }
-    std::map<std::tuple<std::uint32_t, std::uint64_t, bool>, std::size_t> positions;
+    std::map<std::tuple<std::uint32_t, std::uint64_t, bool, bool>, std::size_t> positions;
     for (const RareEventSource& source : sources_.all()) {
       using enum RareEventSource::Kind;
       if (source.kind != arrival && source.kind != pre_disruption_failure) continue;
       const bool is_mode = sources_.is_failure_mode(source.event);
       const auto [at, is_new] = positions.try_emplace(
           {kinds_[source.event], is_mode ? users[component_of(source.event)] : 0,
-           source.has_density},
+           source.has_density, system_.covered_events.contains(source.event)},
           classes_.size());
       if (is_new) classes_.push_back({{}, !source.has_density});
       classes_[at->second].events.push_back(source.event);
@@ -190,7 +190,13 @@ class SingleEventSampler {
     }
   }
 
-  /// A class has roles if a healthy service needs some of its components, but not all.
+  bool is_active_in_group(EventSourceId mode, const Simulator& state) const {
+    const auto found = role_variables_.find(component_of(mode));
+    return found != role_variables_.end() && state.variable(found->second) != 0;
+  }
+
+  /// A class has roles if a healthy service needs some of its components, but not all. If it needs
+  /// all, as with a synchronous standby, their group may still tell them apart.
   void find_roles() {
     SimulatorOptions all_new = simulator_options();
     all_new.start_condition = StartCondition::all_components_new;
@@ -202,16 +208,31 @@ class SingleEventSampler {
       if (must_stop()) return;
       const CutSet needed = finder.current_single_points_of_failure(s, healthy);
       for (EventClass& c : classes_) {
-        const auto count = std::ranges::count_if(c.events, [&](EventSourceId event) {
+        const auto is_needed = [&](EventSourceId event) {
           return sources_.is_failure_mode(event) && contains(needed, component_of(event));
-        });
-        if (count > 0 && count < std::ssize(c.events)) c.services_with_roles.push_back(s);
+        };
+        if (std::ranges::none_of(c.events, is_needed)) continue;
+        if (c.services_with_roles.empty())
+          c.has_roles_of_group = std::ranges::all_of(c.events, is_needed);
+        const auto is_active = [&](EventSourceId event) {
+          return is_needed(event) && (!c.has_roles_of_group || is_active_in_group(event, healthy));
+        };
+        const auto active = std::ranges::find_if(c.events, is_active);
+        const auto standby = std::ranges::find_if_not(c.events, is_active);
+        if (active == c.events.end() || standby == c.events.end()) continue;
+        c.services_with_roles.push_back(s);
+        c.example_by_role[{s, IncidentRole::active}] = *active;
+        c.example_by_role[{s, IncidentRole::standby}] = *standby;
       }
     }
   }
 
   IncidentRole role_of(const EventClass& c, EventSourceId event, std::size_t service) {
     if (!contains(c.services_with_roles, service)) return IncidentRole::any;
+    if (c.has_roles_of_group) {
+      return is_active_in_group(event, trunk_.simulator) ? IncidentRole::active
+                                                         : IncidentRole::standby;
+    }
     const auto [needed, is_new] = needed_by_service_.try_emplace(service);
     if (is_new) needed->second = roles_.current_single_points_of_failure(service, trunk_.simulator);
     return contains(needed->second, component_of(event)) ? IncidentRole::active
@@ -285,53 +306,81 @@ class SingleEventSampler {
   }
 
   void try_event(EventClass& c, EventSourceId event, double weight) {
-    if (c.tallies.empty() && c.all_trials.runs_added > kTrialsOfHarmlessEvent) {
+    using enum EventTrial::Course;
+    if (c.harmful.empty() && c.trial_count > kTrialsOfHarmlessEvent) {
       if (next_uniform() > kHarmlessEventTrialShare) return;
       weight /= kHarmlessEventTrialShare;
     }
     const std::uint64_t seed = rng_state_ = hash_mix(rng_state_);
-    const auto run = [&](EventTrial::Repair repair) {
+    const auto run = [&](EventTrial::Course course) {
       other_cpu_us_ += fork_us_;
-      return trial_.run(trunk_, event, seed, repair);
+      return trial_.run(trunk_, event, seed, course);
     };
-    const EventTrial::Impacts impacts = run(EventTrial::Repair::as_drawn);
+    const EventTrial::Impacts impacts = run(as_drawn);
+    if (trial_.bad_release_probability() > 0) {
+      c.bad_release_probability = trial_.bad_release_probability();
+      for (const auto& [s, impact] : run(release_is_bad)) {
+        c.harmful[{s, IncidentRole::bad_release}].push_back(
+            {event, weight, impact, impact.longest_outage_s});
+      }
+    }
     const bool may_depend_on_repair =
         sources_.is_failure_mode(event) &&
         model_.distribution(model_.failure_modes[index(event)].repair_time).memoryless_rate() &&
         std::ranges::any_of(impacts,
                             [&](const auto& i) { return rto_s_by_service_[i.first].has_value(); });
-    EventTrial::Impacts with_mean =
-        may_depend_on_repair ? run(EventTrial::Repair::takes_its_mean) : impacts;
-    c.all_trials.add(weight, 0.0);
+    EventTrial::Impacts with_mean = may_depend_on_repair ? run(repair_takes_its_mean) : impacts;
+    ++c.trial_count;
+    c.weights[event].add(weight, 0.0);
     for (const std::size_t s : c.services_with_roles)
-      c.trials_by_role[{s, role_of(c, event, s)}].add(weight, 0.0);
+      c.weights_by_role[{s, role_of(c, event, s)}][event].add(weight, 0.0);
     for (const auto& [s, rto_s] : rto_s_by_service_) {
       if (!trunk_.simulator.value(system_.services[s].available))
-        c.weight_while_down[{s, role_of(c, event, s)}] += weight;
+        c.weight_while_down[{s, role_of(c, event, s)}][event] += weight;
     }
     for (const auto& [s, impact] : impacts) {
-      c.tallies[{s, role_of(c, event, s)}].add(
-          weight, impact, with_mean[s], campaign_.measure_options.objectives, rto_s_by_service_[s]);
+      c.harmful[{s, role_of(c, event, s)}].push_back(
+          {event, weight, impact, with_mean[s].longest_outage_s});
     }
   }
 
-  void add_rows(EventClass& c, SingleEvents& result) const {
-    if (c.tallies.empty()) return;
+  SingleEvents::RowsByService rows() {
+    SingleEvents::RowsByService by_service;
+    for (EventClass& c : classes_) add_rows(c, by_service);
+    return by_service;
+  }
+
+  Estimate frequency(const EventClass& c) const {
     const double years =
         static_cast<double>(moments_) / moments_per_run_ * campaign_.horizon_s / kYear_s;
-    const Estimate per_year =
-        scaled(estimate_mean(c.per_run.x, c.per_run.xx, c.per_run.max_x, c.per_run.runs_added,
-                             runs_, campaign_.confidence),
-               runs_ / years);
-    for (auto& [viewpoint, tally] : c.tallies) {
+    return scaled(estimate_mean(c.per_run.x, c.per_run.xx, c.per_run.max_x, c.per_run.runs_added,
+                                runs_, campaign_.confidence),
+                  runs_ / years);
+  }
+
+  void add_rows(EventClass& c, SingleEvents::RowsByService& by_service) const {
+    double class_weight = 0.0;
+    for (const auto& [event, sums] : c.weights) class_weight += sums.x;
+    for (const auto& [viewpoint, harmful] : c.harmful) {
       const auto [service, role] = viewpoint;
-      BivariateRunSums trials =
-          role == IncidentRole::any ? c.all_trials : c.trials_by_role[viewpoint];
-      trials.y = c.weight_while_down[viewpoint];
-      Incident row{
-          {describe_events(model_, c.events)}, role, scaled(per_year, trials.x / c.all_trials.x)};
-      tally.fill(trials, campaign_.confidence, row);
-      result.by_service[service].push_back({kinds_[c.events.front()], std::move(row)});
+      const bool has_role = c.example_by_role.contains(viewpoint);
+      TrialWeights weights = has_role ? c.weights_by_role[viewpoint] : c.weights;
+      for (const auto& [event, weight] : c.weight_while_down[viewpoint]) weights[event].y = weight;
+      const TrialTally tally{system_, campaign_, rto_s_by_service_.at(service), harmful, weights};
+      const double share = role == IncidentRole::bad_release ? c.bad_release_probability
+                                                             : 1.0 - c.bad_release_probability;
+      for (const std::vector<EventSourceId>& events : tally.split(c.events)) {
+        const double weight = tally.total_weight(events).x;
+        if (!(share * weight > 0)) continue;
+        Incident row{{describe_events(model_, events)},
+                     role,
+                     scaled(frequency(c), share * weight / class_weight)};
+        tally.fill(events, campaign_.confidence, row);
+        row.is_covered = system_.covered_events.contains(events.front());
+        if (has_role && contains(events, c.example_by_role.at(viewpoint)))
+          row.events.front().cause = cause_of(model_, c.example_by_role.at(viewpoint));
+        by_service[service].push_back({kinds_[events.front()], std::move(row)});
+      }
     }
   }
 
@@ -345,6 +394,7 @@ class SingleEventSampler {
   ObservedRun trunk_;
   EventTrial trial_;
   CutFinder roles_;
+  std::map<std::uint32_t, VariableId> role_variables_ = find_role_variables(system_);
   double event_us_, fork_us_;
   std::uint64_t rng_state_;
   double max_cpu_s_ = 0.0;
@@ -372,13 +422,29 @@ IncidentEvent describe_events(const Model& model, const std::vector<EventSourceI
 
 bool wants_event_trials(const Campaign& campaign) {
   const MeasureOptions& options = campaign.measure_options;
-  return campaign.checks_assumptions && !options.until_first_outage &&
-         (samples_rare_events(campaign.sampling) || has_recovery_objective(options.objectives));
+  return !options.until_first_outage && !campaign.has_legacy_assessment &&
+         (samples_rare_events(campaign.sampling) || options.objectives.has_rto_or_rpo());
 }
 
-SingleEvents try_single_events(const System& system, const Campaign& campaign,
-                               const WarmUp& warm_up, const std::atomic<bool>& cancelled) {
-  return SingleEventSampler(system, campaign, warm_up, cancelled).sample();
+SingleEvents try_single_events(const Topology* topology, const System& system,
+                               const Campaign& campaign, const WarmUp& warm_up,
+                               EventTrialEffort effort, const std::atomic<bool>& cancelled) {
+  SingleEvents events =
+      SingleEventSampler(system, campaign, warm_up, cancelled)
+          .sample(effort == EventTrialEffort::for_table ? kEventTrialsCpuBudget_s
+                                                        : kBriefEventTrialsCpuBudget_s);
+  if (topology == nullptr || !campaign.measure_options.objectives.has_rto_or_rpo()) return events;
+  const std::vector<Assumption> assumptions = find_assumptions(*topology);
+  if (!any_has_typical_values(assumptions) || cancelled) return events;
+  const auto typical_system =
+      compile(with_typical_values(*topology, assumptions), system.distribution_form,
+              AddManualFaultMode::no, {}, overload_effect_in(system));
+  SingleEvents typical = SingleEventSampler(*typical_system, campaign, warm_up, cancelled)
+                             .sample(kBriefEventTrialsCpuBudget_s);
+  events.with_typical_values = std::move(typical.by_service);
+  events.has_enough_trials &= typical.has_enough_trials;
+  events.cpu_s += typical.cpu_s;
+  return events;
 }
 
 }  // namespace nines

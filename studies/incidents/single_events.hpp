@@ -13,16 +13,26 @@ struct SingleEvents {
     Incident incident;       ///< its yearly figures are those of the trials
   };
   /// By top-level service: the events that harmed it in some trial.
-  std::map<std::size_t, std::vector<Row>> by_service;
+  using RowsByService = std::map<std::size_t, std::vector<Row>>;
+  RowsByService by_service;
+  /// By kind, harmless or not: how often the disruption comes, or one component fails in that way.
+  std::map<std::uint32_t, Estimate> per_year_by_kind;
   /// False if the trials ended too early to show that the other events are harmless.
   bool has_enough_trials = false;
+  RowsByService with_typical_values = {};  ///< tried only for an RTO or RPO
+  double cpu_s = 0.0;                      ///< estimated
 };
+
+/// Both go on for a while if a verdict is still open.
+enum class EventTrialEffort : unsigned char { for_verdicts, for_table };
 
 /// A fixed number of runs should stay quick, so it gets trials only for an RTO or RPO.
 bool wants_event_trials(const Campaign& campaign);
 
-SingleEvents try_single_events(const System& system, const Campaign& campaign,
-                               const WarmUp& warm_up, const std::atomic<bool>& cancelled);
+/// `topology` gives the typical values, and may be null.
+SingleEvents try_single_events(const Topology* topology, const System& system,
+                               const Campaign& campaign, const WarmUp& warm_up,
+                               EventTrialEffort effort, const std::atomic<bool>& cancelled);
 
 /// Describes a kind of event, given its event sources.
 IncidentEvent describe_events(const Model& model, const std::vector<EventSourceId>& events);

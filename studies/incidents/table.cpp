@@ -6,22 +6,13 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "models/mechanisms/replication/backups.hpp"
 #include "studies/estimate/data_loss.hpp"
+#include "studies/incidents/verdicts.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/incident_sums.hpp"
 
 namespace nines {
 namespace {
-
-// Combinations are left out, from the smallest up, until they reach this share of a yearly figure.
-constexpr double kMaxOmittedIncidentShare = 0.01;
-
-/// Orders by permanent loss, then by how long the service is down or how far it is set back.
-auto severity_of(const Incident& row) {
-  return std::tuple(row.permanent_share > kToleratedMissShare,
-                    std::max(row.outage_s.bad, row.recovery_point_s.bad), row.downtime_per_year_s);
-}
 
 class IncidentTableBuilder {
  public:
@@ -37,10 +28,15 @@ class IncidentTableBuilder {
   }
 
   void add_single_events(const std::vector<SingleEvents::Row>& rows) {
-    for (const SingleEvents::Row& row : rows) rows_[{row.kind}].push_back(row.incident);
+    for (const SingleEvents::Row& row : rows) {
+      rows_[{row.kind}].push_back(row.incident);
+      tried_.insert({row.kind});
+    }
   }
 
-  void add_branches(const RunsSummary& branches, std::size_t service, double confidence) {
+  /// Adds the combinations, and the single events whose harm is too rare for the trials.
+  void add_branches(const RunsSummary& branches, const SingleEvents& tried, std::size_t service,
+                    double confidence) {
     using enum IncidentRecord::Quantity;
     sums_ = read_incident_sums(branches, service);
     for (const auto& [key, sums] : sums_) {
@@ -50,6 +46,13 @@ class IncidentTableBuilder {
                            {}, &BivariateRunSums::x);
       if (rows_.contains(key) || !(count.x > 0)) continue;
       Incident& row = rows_[key].emplace_back(Incident{describe(key)});
+      if (key.size() == 1 && tried.per_year_by_kind.contains(key.front())) {
+        const std::size_t components =
+            std::max<std::size_t>(1, row.events.front().components.size());
+        row.per_year =
+            scaled(tried.per_year_by_kind.at(key.front()), static_cast<double>(components));
+        continue;
+      }
       row.per_year =
           scaled(estimate_mean(count.x, count.xx, count.max_x, count.runs_added, branches.runs,
                                confidence),
@@ -91,16 +94,15 @@ class IncidentTableBuilder {
         share = std::max(share, total > 0 ? row.*part / total : 0.0);
       return share;
     };
-    std::vector<Incident> all, kept;
-    for (const auto& [key, rows] : rows_) append(all, rows);
-    sort_stably(all, {}, largest_share);
+    std::vector<Incident> untried, kept;
+    for (const auto& [key, rows] : rows_) append(tried_.contains(key) ? kept : untried, rows);
+    sort_stably(untried, {}, largest_share);
     double omitted = 0.0;
-    for (Incident& row : all) {
-      if (row.is_combination()) omitted += largest_share(row);
-      if (!row.is_combination() || omitted > kMaxOmittedIncidentShare)
-        kept.push_back(std::move(row));
+    for (Incident& row : untried) {
+      omitted += largest_share(row);
+      if (omitted > kMaxOmittedIncidentShare) kept.push_back(std::move(row));
     }
-    sort_stably(kept, std::greater<>(), severity_of);
+    sort_stably(kept, std::greater<>(), &Incident::severity);
     return kept;
   }
 
@@ -129,79 +131,12 @@ class IncidentTableBuilder {
   const Model& model_;
   std::map<std::uint32_t, std::vector<EventSourceId>> events_by_kind_;
   std::map<IncidentKey, std::vector<Incident>> rows_;
+  std::set<IncidentKey> tried_;
   std::map<IncidentKey, IncidentSums> sums_;
   std::vector<std::pair<double Incident::*, double>> totals_;
 };
 
-EventVerdict judge_single_events(const Estimates& estimates, const Objective& objective) {
-  using enum EventVerdict::Status;
-  const auto harm_of = [&](const Incident& row) {
-    return objective.is_rpo()
-               ? std::pair(row.permanent_share > kToleratedMissShare ? row.permanent_losses_per_year
-                                                                     : 0.0,
-                           row.recovery_point_s.bad)
-               : std::pair(0.0, row.outage_s.bad);
-  };
-  EventVerdict verdict;
-  for (const ServiceEstimates& s : estimates.services) {
-    if (!s.incidents || (!objective.subject.empty() && objective.subject != s.name)) continue;
-    for (const Incident& row : s.incidents->rows) {
-      const auto share = row.miss_shares.find(objective.kind);
-      if (share == row.miss_shares.end() || share->second.high <= kToleratedMissShare) continue;
-      const auto status = share->second.low > kToleratedMissShare ? missed : not_shown;
-      if (!verdict.worst ||
-          std::pair(status, harm_of(row)) > std::pair(verdict.status, harm_of(*verdict.worst)))
-        verdict = {status, row};
-    }
-  }
-  return verdict;
-}
-
-/// Without branches, the groups' losses are added, even if one event destroys several groups.
-Estimate plain_permanent_losses(const System& system, const Estimates& estimates,
-                                const ServiceEstimates& service) {
-  Estimate sum{0.0, 0.0, 0.0};
-  for (const std::size_t g : service.group_indices) {
-    const GroupEstimates& group = estimates.groups[g];
-    const CompiledGroup& compiled =
-        *std::ranges::find(system.groups, group.name, &CompiledGroup::name);
-    if (!group.losses || !may_destroy_data(compiled) ||
-        compiled.replication_measures->unrecoverable_losses == kNone<MeasureId>)
-      continue;
-    const auto own = std::ranges::find(group.extra_measures, &kUnrecoverableLossesPerYear,
-                                       &MeasureEstimate::measure);
-    const Estimate& e =
-        own == group.extra_measures.end() ? group.losses->data_losses_per_year : own->estimate;
-    sum = {sum.value + e.value, sum.low + e.low, sum.high + e.high};
-  }
-  return sum;
-}
-
 }  // namespace
-
-void add_permanent_losses(const System& system, const Campaign& campaign,
-                          const CampaignOutcome& outcome, Estimates& estimates) {
-  for (std::size_t s = 0; s < estimates.services.size(); ++s) {
-    ServiceEstimates& service = estimates.services[s];
-    if (service.parent_service_index) continue;
-    const auto of_all_replicas = sum_over_groups(estimates, service, "data_losses_per_year");
-    if (!of_all_replicas) continue;
-    Estimate& e = service.permanent_losses_per_year.emplace(
-        plain_permanent_losses(system, estimates, service));
-    if (!outcome.rare_event_summary || e.high == 0) continue;
-    const BivariateRunSums sums = sums_for_key(
-        outcome.rare_event_summary->services[s].extra_measure_sums, kPermanentLossesKey);
-    if (!(sums.y > 0) || (sums.x == 0 && e.value > 0)) continue;
-    const double size = sums.y * sums.y / sums.yy;
-    const Estimate share =
-        sums.x >= sums.y ? Estimate{1.0, 1.0, 1.0}
-        : sums.x > 0
-            ? estimate_share_of_total(sums, sums.y, sums.yy, sums.runs_added, campaign.confidence)
-            : estimate_proportion(0.0, size, campaign.confidence);
-    e = {share.value * of_all_replicas->value, share.low * of_all_replicas->low,
-         share.high * of_all_replicas->high};
-  }
-}
 
 void add_incidents(const System& system, const Campaign& campaign, const CampaignOutcome& outcome,
                    const SingleEvents& single_events, Estimates& estimates) {
@@ -214,12 +149,17 @@ void add_incidents(const System& system, const Campaign& campaign, const Campaig
     if (single_events.by_service.contains(s))
       builder.add_single_events(single_events.by_service.at(s));
     if (outcome.rare_event_summary)
-      builder.add_branches(*outcome.rare_event_summary, s, campaign.confidence);
+      builder.add_branches(*outcome.rare_event_summary, single_events, s, campaign.confidence);
     const double down_s = service.downtime_per_year_s.value;
-    const double lost =
-        sum_over_groups(estimates, service, "lost_writes_per_year").value_or(Estimate{}).value;
+    const auto total_of_groups = [&](const char* measure) {
+      return sum_over_groups(estimates, service, measure).value_or(Estimate{}).value;
+    };
+    const double lost = total_of_groups("lost_writes_per_year");
     builder.divide(down_s, downtime, &Incident::downtime_per_year_s);
+    builder.divide(service.outages_per_year.value, outage_length, &Incident::outages_per_year);
     builder.divide(lost, lost_writes, &Incident::lost_writes_per_year);
+    builder.divide(total_of_groups("data_losses_per_year"), data_losses,
+                   &Incident::data_losses_per_year);
     builder.divide(service.permanent_losses_per_year.value_or(Estimate{}).value, permanent_losses,
                    &Incident::permanent_losses_per_year);
     const std::vector<Incident> rows = builder.sorted_rows();
@@ -230,12 +170,11 @@ void add_incidents(const System& system, const Campaign& campaign, const Campaig
     service.incidents = {rows, rest_of(down_s, &Incident::downtime_per_year_s),
                          rest_of(lost, &Incident::lost_writes_per_year)};
   }
+  const std::vector<EventVerdict> misses =
+      find_event_misses(system, campaign.measure_options.objectives, single_events);
   for (ObjectiveEstimate& objective : estimates.objectives) {
-    if (objective.kind != ObjectiveKind::rto && !objective.is_rpo()) continue;
-    EventVerdict& verdict =
-        objective.event_verdict.emplace(judge_single_events(estimates, objective));
-    if (!single_events.has_enough_trials && verdict.status != EventVerdict::Status::missed)
-      verdict = {EventVerdict::Status::not_shown};
+    if (objective.is_rto_or_rpo())
+      objective.event_verdict = worst_event_verdict(misses, objective, single_events);
   }
 }
 

@@ -7,9 +7,8 @@
 
 namespace nines {
 
-/// Sets `permanent_losses_per_year` of each top-level service that stores data.
-void add_permanent_losses(const System& system, const Campaign& campaign,
-                          const CampaignOutcome& outcome, Estimates& estimates);
+/// Rows without trials are left out, smallest first, up to this share of a yearly figure.
+inline constexpr double kMaxOmittedIncidentShare = 0.01;
 
 /// Sets the `incidents` of each top-level service, and the `event_verdict` of each RTO and RPO.
 void add_incidents(const System& system, const Campaign& campaign, const CampaignOutcome& outcome,

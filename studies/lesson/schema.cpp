@@ -112,8 +112,8 @@ const char* action_yaml_key(StepAction action) {
 }
 
 const std::vector<std::string>& result_block_names() {
-  static const std::vector<std::string> all{"causes", "failure_modes", "incident_phases",
-                                            "yearly_downtime", "outage_duration"};
+  static const std::vector<std::string> all{"causes",          "failure_modes",   "incident_phases",
+                                            "yearly_downtime", "outage_duration", "incidents"};
   return all;
 }
 

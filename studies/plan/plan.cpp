@@ -259,10 +259,13 @@ void PlanScheduler::process_completed_round() {
     }
     design->mean_cost_per_year = design->estimate_cost_per_year();
     if (design->verdict == DesignVerdict::undecided) decide_feasibility(*design);
+    if (design->awaits_event_verdict() && design->result->single_events())
+      judge_single_events(*design);
   }
   if (std::ranges::none_of(design_states_, &DesignState::is_contender)) {
     for (const auto& design : design_states_) design->is_set_aside = false;
   }
+  if (request_event_trials_of_cheapest()) return;
   // The runs may have missed rare, long outages, so check the cheapest feasible design with
   // rare-event sampling before it eliminates other designs.
   DesignState* best = nullptr;
@@ -617,7 +620,9 @@ std::optional<std::size_t> PlanScheduler::best_design_so_far() const {
   };
   const DesignState* best = nullptr;
   for (const auto& design : design_states_) {
-    if (!design->is_contender() || design->result->merged_block_count() == 0) continue;
+    if (!design->is_contender() || design->result->merged_block_count() == 0 ||
+        design->awaits_event_verdict())
+      continue;
     const CompiledDesign& compiled = design->result->compiled_design();
     bool seems_feasible =
         !compiled.campaign.measure_options.objectives.window_s ||

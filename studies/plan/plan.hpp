@@ -109,8 +109,9 @@ struct PlanResult {
 /// split evenly over the tests (Bonferroni).
 ///
 /// `rto` and `rpo` are tested by the confidence interval of the share of asset lifetimes without a
-/// violation. Failed requests count against availability. An overloaded service is down, unless it
-/// sets `serves_at_least`. Ties in cost go to the lower downtime. Invalid designs are infeasible.
+/// violation, and with `covers` also by trials of single events. Failed requests count against
+/// availability. An overloaded service is down, unless it sets `serves_at_least`. Ties in cost go
+/// to the lower downtime. Invalid designs are infeasible.
 ///
 /// [1] Nelson, Swann, Goldsman and Song, "Simple procedures for selecting the best simulated system
 ///     when the number of alternatives is large", Operations Research 49, 2001.
@@ -152,6 +153,8 @@ class PlanScheduler final : public RunBlockScheduler {
   bool has_pending_blocks() const;
   void request_blocks_for_assessment();
   void process_completed_round();
+  void judge_single_events(DesignState& design) const;
+  bool request_event_trials_of_cheapest();
   bool start_rare_event_check(DesignState& design);
   bool use_rare_event_sampling_if_needed(DesignState& design);
   void decide_feasibility(DesignState& design);

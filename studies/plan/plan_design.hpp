@@ -27,7 +27,13 @@ struct PlanScheduler::DesignState {
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
   bool is_set_aside = false;  ///< it may be chosen only if no other design is feasible
   bool is_assessed = false;   ///< its blocks for the report have been requested
+  bool are_events_judged = false;
 
+  /// True if it must meet the RTO and RPO on single events, and is not yet known to.
+  bool awaits_event_verdict() const {
+    return !are_events_judged &&
+           result->compiled_design().campaign.measure_options.objectives.covers;
+  }
   bool is_valid() const { return result != nullptr; }
   void mark_infeasible(const std::string& measure) {
     verdict = DesignVerdict::infeasible, missed_objective = measure;

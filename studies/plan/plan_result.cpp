@@ -190,6 +190,9 @@ void PlanScheduler::request_blocks_for_assessment() {
     DesignResultAccumulator& result = *design->result;
     if (design->verdict != DesignVerdict::infeasible) result.request_typical_runs();
     const CompiledDesign& compiled = result.compiled_design();
+    if (design->design_index == so_far.chosen_index ||
+        compiled.campaign.measure_options.objectives.has_rto_or_rpo())
+      result.request_event_trials();
     if (!samples_rare_events(compiled.campaign.sampling)) continue;
     result.request_rare_event_check(kMinRareEventBlocks);
     if (!designs_.study().search) continue;
@@ -235,6 +238,13 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   const CompiledDesign& compiled = result.compiled_design();
   assessment.runs = result.summary().runs;
   assessment.estimates = result.assessment(EstimateDetail::with_causes);
+  // A design that was too expensive to be judged on events may turn out to miss on one.
+  if (const auto* missed = find_objective_missed_on_some_event(assessment.estimates);
+      missed != nullptr && missed->must_cover_events &&
+      design.verdict != DesignVerdict::infeasible) {
+    assessment.verdict = DesignVerdict::infeasible;
+    assessment.missed_objective = key_of(missed->kind);
+  }
   assessment.has_enough_runs = design.verdict != DesignVerdict::undecided &&
                                (are_all_rare_causes_covered(result.outcome()) ||
                                 !may_lack_rare_causes(assessment.estimates));

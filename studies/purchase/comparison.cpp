@@ -83,6 +83,7 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase,
   for (const std::size_t d : indices) {
     const CompiledDesign& compiled = *purchase.designs[d].compiled;
     designs.push_back({{}, compiled.system.get(), compiled.topology.get()});
+    designs.back().needs_incidents = true;
     cpu_time_per_run_s += measure_cpu_time_per_run_s(compiled, options);
   }
   const double max_runs =

@@ -271,9 +271,15 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
       candidate.assessment.verdict = DesignVerdict::infeasible;
       candidate.assessment.missed_objective = "request_availability";
     }
+    if ((o.must_cover_events && is_missed_on_some_event(o)) ||
+        (o.kind == ObjectiveKind::durability && is_failing_status(objective_status(o)))) {
+      candidate.assessment.verdict = DesignVerdict::infeasible;
+      candidate.assessment.missed_objective = key_of(o.kind);
+    }
     if (o.window_s) candidate.assessment.objectives.push_back(ObjectiveResult::per_window(o));
     if (o.kind == ObjectiveKind::availability) continue;  // the downtime budget stands for it
-    ObjectiveResult result{key_of(o.kind), o.target, o.is_slo(), std::nullopt, std::nullopt};
+    ObjectiveResult result{key_of(o.kind), o.target, o.is_met_on_average.has_value(), std::nullopt,
+                           std::nullopt};
     if (!o.is_met_on_average) result.share_of_years_met = o.met_probability;
     if (o.is_met_on_average == false) candidate.assessment.missed_objective = key_of(o.kind);
     if (!o.window_s) candidate.assessment.objectives.push_back(std::move(result));
@@ -314,7 +320,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
   run_on_threads(scheduler, designs, options.threads,
                  options.interrupted != nullptr ? *options.interrupted : never_interrupted);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
-  check_choice_with_typical_values(purchase, loaded, options);
+  check_choice(purchase, loaded, options);
   run_follow_up_analyses(purchase, loaded, options);
   return purchase;
 }

@@ -163,6 +163,13 @@ struct TypicalChoice {
   std::optional<std::size_t> chosen_index = {};  ///< if `is_different`; nullopt: none is feasible
 };
 
+/// The cheapest design that meets the RTO and RPO on every single event, if the chosen one does
+/// not.
+struct ChoiceForEveryEvent {
+  std::optional<std::size_t> chosen_index;  ///< nullopt: none does
+  double cost_per_year = 0.0;
+};
+
 struct PurchaseAnalysis {
   std::string topology_title;
   std::string study_title;
@@ -197,8 +204,9 @@ struct PurchaseAnalysis {
   std::optional<LongOutageRisk> long_outage_risk;  ///< computed for the best design only
   std::vector<InputAssumption> assumptions;
   std::optional<TypicalChoice> typical_choice;  ///< nullopt unless a design was chosen
-  std::optional<SearchSummary> search;          ///< set if a search found the designs
-  std::vector<std::string> spofs;               ///< of the chosen design
+  std::optional<ChoiceForEveryEvent> choice_for_every_event;
+  std::optional<SearchSummary> search;  ///< set if a search found the designs
+  std::vector<std::string> spofs;       ///< of the chosen design
 
   std::uint64_t plan_run_count = 0;
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
@@ -247,9 +255,10 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
 /// Builds the analysis of a single design that was simulated without a plan.
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
                                              Assessment estimates, const RunsSummary& summary);
-/// Repeats the design selection with typical values, if they harm the chosen design.
-void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                                      const PurchaseAnalysisOptions& options);
+/// Repeats the design selection with typical values, if they harm the chosen design, and with
+/// `covers: all`, if that design misses an RTO or RPO on some event.
+void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                  const PurchaseAnalysisOptions& options);
 /// Returns the run limit per design of a repeated selection, which nearly tied designs will reach.
 std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase);
 /// Runs the paired comparison, yearly forecast, first-year choice and sensitivity analysis.

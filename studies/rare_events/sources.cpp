@@ -202,6 +202,7 @@ class RareEventSourceList::Builder {
     for (const DeclaredRandomness::AdverseOutcome& outcome : declared.adverse_outcomes) {
       const double impact_s =
           estimate_impact_duration_s(outcome.impact_durations, outcome.failed_modes);
+      if (outcome.spoils_disruption) list_.spoiling_choices_.emplace(reaction, outcome.probability);
       const bool has_preceding_failure = outcome.preceding_failure != kNone<FailureModeId>;
       if (outcome.probability > 0 && outcome.probability < kMaxUnlikelyProbability) {
         list_.outcome_sources_by_reaction_[reaction].push_back(add_source(

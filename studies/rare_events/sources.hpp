@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -76,6 +77,10 @@ class RareEventSourceList {
   /// Returns the source of a choice's unlikely outcome, and sets `outcome` to that outcome's index.
   std::uint32_t unlikely_outcome_source(ReactionId reaction, std::span<const double> weights,
                                         std::size_t& outcome) const;
+  /// Returns whether this is the choice between a good and a bad release.
+  bool may_spoil_disruption(ReactionId reaction, std::span<const double> weights) const {
+    return weights.size() == 2 && spoiling_choices_.contains({index(reaction), weights[1]});
+  }
   const std::vector<std::uint32_t>& pre_disruption_failure_sources() const {
     return pre_disruption_failure_sources_;
   }
@@ -119,6 +124,7 @@ class RareEventSourceList {
   std::vector<std::uint32_t> arrival_source_by_event_;
   std::vector<std::uint32_t> tail_source_by_distribution_;
   std::vector<std::vector<std::uint32_t>> outcome_sources_by_reaction_;
+  std::set<std::pair<std::size_t, double>> spoiling_choices_;  ///< reaction and probability
   std::vector<std::uint32_t> pre_disruption_failure_sources_;
   std::vector<DeclaredRandomness::DisruptionTimer> disruptions_;
   std::vector<std::uint32_t> source_by_disruption_;

@@ -10,6 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/review/change_trials.hpp"
+#include "studies/review/incident_fixes.hpp"
 #include "studies/review/rate_reversal.hpp"
 
 namespace nines {
@@ -72,6 +73,8 @@ class Reviewer {
     Review review = make_review();
     if (review.is_complete) review.data_changes = advise_data_changes();
     if (review.is_complete) review.rate_reversal = check_first_advice();
+    if (review.is_complete && imported_.topology_folder)
+      review.missed_incidents = find_incident_fixes(trials_, valid_single_changes(), options_);
     review.original = trials_.assessment(kOriginalVariant);
     review.lost_writes = total_lost_writes(review.original);
     return review;
@@ -204,6 +207,15 @@ class Reviewer {
     sort_stably(measured, {},
                 [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
     return measured;
+  }
+
+  std::vector<ChangeToTry> valid_single_changes() const {
+    std::vector<ChangeToTry> changes;
+    for (const Candidate& c : candidates_) changes.push_back({&c.result.change, c.alone.after});
+    for (std::size_t i = 0; i < data_pairs_.size(); ++i)
+      changes.push_back({&imported_.data_changes[i], data_pairs_[i].after});
+    std::erase_if(changes, [&](const ChangeToTry& c) { return !trials_.is_measured(c.variant); });
+    return changes;
   }
 
   /// Returns `ids`, then the candidate's prerequisites, then the candidate.

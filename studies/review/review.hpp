@@ -89,12 +89,23 @@ struct RateReversal {
   CandidateChange better_change;
 };
 
+/// A single event that misses an RTO or RPO. With the kind `durability`, it loses data for good.
+struct MissedIncident {
+  struct Fix {
+    CandidateChange change;
+    std::size_t fixed_count = 0;  ///< of all missed incidents
+  };
+  EventVerdict verdict;
+  std::vector<Fix> fixes = {};  ///< those that fix the most incidents first, then the cheapest
+};
+
 struct Review {
   std::vector<ReviewedEntry> entries = {};  ///< worst first; empty if stopped before any result
   /// Every candidate change: by verdict in the order above, then by saving.
   std::vector<ReviewedChange> changes = {};
   std::optional<Estimate> lost_writes = {};  ///< a year; nullopt if no group counts them
   std::vector<ReviewedDataChange> data_changes = {};
+  std::vector<MissedIncident> missed_incidents = {};  ///< worst first; only for a topology
   std::optional<RateReversal> rate_reversal = {};
   Assessment original = {};           ///< of the files as they are; its assumptions are not checked
   ReviewOptions options = {};         ///< without `interrupted`

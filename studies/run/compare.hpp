@@ -76,7 +76,7 @@ struct DesignDifference {
   bool uses_separate_intervals = false;
   /// Growth up to this much is no regression, whatever its share of the baseline.
   double negligible_growth = 0.0;
-  /// This part of the alternative is no regression: it takes the place of permanent losses.
+  /// This much growth is no regression either; see `IncidentChanges::Restores`.
   double of_new_restores = 0.0;
   bool is_significant() const { return difference.low > 0 || difference.high < 0; }
   bool is_of_whole_service() const { return service.find('/') == std::string::npos; }
@@ -114,6 +114,10 @@ struct DesignToCompare {
   /// Between imports without objectives, less than a minute a year is no regression.
   bool is_imported = false;
   std::vector<std::string> accepted_findings = {};  ///< a check does not wait for these
+  bool needs_incidents = false;        ///< if set in the first design, all get a table of incidents
+  bool judges_own_objectives = false;  ///< those of `topology` replace those of the campaign
+
+  Campaign with_own_objectives(Campaign campaign) const;
 };
 
 struct DesignResultView {

@@ -21,6 +21,26 @@ constexpr double kRepeatedLookWidening = 1.3;
 // An import's failure rates are guesses, so seconds a year tell nothing about the real system.
 constexpr double kNegligibleDowntimeOfImport_s = 60.0;
 
+/// Also allows for the part of the sampling error that comes from the incidents with restores: all
+/// of it, if they are most of the figure.
+void allow_for_restores(const IncidentChanges::Restores& restores, const ServiceEstimates& service,
+                        DesignDifference& d) {
+  const auto error_of = [&](double share) {
+    return share > 0 ? std::min(1.0, 2.0 * share) * (d.difference.high - d.difference.value) : 0.0;
+  };
+  if (d.measure == ComparedMeasure::lost_writes_per_year)
+    d.of_new_restores = std::max(d.of_new_restores, error_of(restores.lost_writes_share));
+  if (d.service != service.name || restores.downtime_share == 0) return;
+  const double added = restores.added_downtime_per_year_s / kYear_s;
+  if (d.measure == ComparedMeasure::unavailability)
+    d.of_new_restores = added + error_of(restores.downtime_share);
+  if (d.measure == ComparedMeasure::failed_requests_per_year) {
+    const double failed = failed_request_share(service)->value;
+    d.of_new_restores = added * d.alternative.value / failed +
+                        error_of(restores.downtime_share * service.unavailability.value / failed);
+  }
+}
+
 class ComparisonSchedule {
  public:
   ComparisonSchedule(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
@@ -29,10 +49,13 @@ class ComparisonSchedule {
       : inputs_(designs),
         runner_(campaign, {.runs_per_replication = runs_per_replication, .progress = progress}) {
     for (const DesignToCompare& design : designs) ids_.push_back(runner_.add(design));
-    const bool may_lose_data = std::ranges::any_of(designs, [](const DesignToCompare& design) {
-      return std::ranges::any_of(design.system->groups, may_destroy_data);
-    });
-    tries_events_ = wants_event_trials(campaign) || (campaign.checks_assumptions && may_lose_data);
+    const auto has_incidents_to_compare = [&](const DesignToCompare& design) {
+      return wants_event_trials(design.with_own_objectives(campaign)) ||
+             std::ranges::any_of(design.system->groups, may_destroy_data);
+    };
+    tries_events_ =
+        designs.front().needs_incidents ||
+        (campaign.checks_assumptions && std::ranges::any_of(designs, has_incidents_to_compare));
   }
 
   Comparison run(std::uint64_t runs, std::optional<double> margin) {
@@ -52,25 +75,20 @@ class ComparisonSchedule {
       designs_.push_back({inputs_[i].name, runner_.outcome(i), runner_.assessment(i), {}});
       if (i == 0) continue;
       designs_[i].differences = runner_.differences(0, i);
-      add_incident_changes(designs_[i]);
+      add_incident_changes(i);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }
   }
 
-  void add_incident_changes(ComparedDesign& design) const {
-    design.incident_changes =
-        compare_incidents(*inputs_[0].system->model, designs_[0].estimates, design.estimates);
-    for (DesignDifference& d : design.differences) {
-      const auto changes =
-          std::ranges::find(design.incident_changes, d.service, &IncidentChanges::service);
-      if (changes == design.incident_changes.end() || changes->downtime_share_of_new_restores == 0)
-        continue;
-      const auto& s =
-          *std::ranges::find(design.estimates.services, d.service, &ServiceEstimates::name);
-      const double time_share = changes->downtime_share_of_new_restores * s.unavailability.high;
-      if (d.measure == ComparedMeasure::unavailability) d.of_new_restores = time_share;
-      if (d.measure == ComparedMeasure::failed_requests_per_year)
-        d.of_new_restores = time_share * d.alternative.value / failed_request_share(s)->value;
+  void add_incident_changes(std::size_t i) {
+    ComparedDesign& design = designs_[i];
+    design.incident_changes = compare_incidents(*inputs_[0].system, designs_[0].estimates,
+                                                *inputs_[i].system, design.estimates);
+    for (const IncidentChanges& changes : design.incident_changes) {
+      const auto& service =
+          *std::ranges::find(design.estimates.services, changes.service, &ServiceEstimates::name);
+      for (DesignDifference& d : design.differences)
+        allow_for_restores(changes.restores, service, d);
     }
   }
 
@@ -127,6 +145,10 @@ class ComparisonSchedule {
       if (designs_[i].outcome.stop_reason != StopReason::run_limit) return false;
       for (DesignDifference d : designs_[i].differences) {
         if (contains(inputs_[i].accepted_findings, regression_name(d))) continue;
+        // The allowance for restores shrinks with the interval, so more runs would not clear it.
+        if (d.of_new_restores > 0 &&
+            judge_regression(d, margin) == RegressionVerdict::within_margin)
+          continue;
         const double value = d.difference.value;
         d.difference = map_increasing(
             d.difference, [&](double x) { return value + kRepeatedLookWidening * (x - value); });
@@ -237,8 +259,8 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
   for (std::size_t d = 0; campaign.checks_assumptions && d < designs.size(); ++d) {
     ComparedDesign& compared = comparison.designs[d];
     if (designs[d].topology == nullptr) continue;
-    check_assumptions(*designs[d].topology, campaign, compared.outcome.summary.runs,
-                      compared.estimates);
+    check_assumptions(*designs[d].topology, designs[d].with_own_objectives(campaign),
+                      compared.outcome.summary.runs, compared.estimates);
   }
   return comparison;
 }

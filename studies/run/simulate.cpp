@@ -142,7 +142,7 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
   SingleFailureTask single_failures(topology, campaign);
   const bool checks_assumptions =
       campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
-  const bool tries_events = wants_event_trials(campaign);
+  const bool tries_events = checks_assumptions && wants_event_trials(campaign);
   std::optional<double> events_limit_s;
   Campaign as_written = campaign;
   Campaign typical = campaign;
@@ -161,7 +161,8 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
   std::optional<SingleEvents> single_events;
   if (tries_events && outcome.stop_reason != StopReason::interrupt) {
     const CancellationWatchdog watchdog(campaign.interrupted, events_limit_s);
-    single_events = try_single_events(system, campaign, outcome.warm_up, watchdog.cancelled());
+    single_events = try_single_events(&topology, system, campaign, outcome.warm_up,
+                                      EventTrialEffort::for_table, watchdog.cancelled());
   }
   CampaignResult result =
       builder.build_result(std::move(outcome), std::move(rare_cause_check), single_events);

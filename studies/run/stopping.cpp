@@ -12,6 +12,7 @@
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 
@@ -214,7 +215,7 @@ double runs_for_default_precision(const System& system, const Campaign& campaign
 
 bool is_data_loss_measure(const std::string& measure) {
   return measure == "lost_writes_per_year" || measure == "losses_per_year" ||
-         measure == "data_losses_per_year";
+         measure == "data_losses_per_year" || measure == kPermanentLossesMeasure;
 }
 
 bool has_undersampled_data_losses(const System& system, const RunsSummary& summary) {

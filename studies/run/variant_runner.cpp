@@ -39,10 +39,18 @@ class ComparisonWorker final : public BlockWorker {
 
 }  // namespace
 
+Campaign DesignToCompare::with_own_objectives(Campaign campaign) const {
+  if (!judges_own_objectives) return campaign;
+  Objectives& objectives = campaign.measure_options.objectives = topology->objectives;
+  // A run that is shorter than a window of the SLO cannot judge it.
+  if (objectives.window_s > campaign.horizon_s) objectives = {};
+  return campaign;
+}
+
 VariantRunner::Id VariantRunner::add(const DesignToCompare& design) {
-  Variant variant{design};
+  Variant variant{design, design.with_own_objectives(campaign_)};
   CampaignOutcome& outcome = variant.outcome;
-  outcome.warm_up = check_campaign_and_find_warm_up(*design.system, campaign_);
+  outcome.warm_up = check_campaign_and_find_warm_up(*design.system, variant.campaign);
   outcome.summary.services.resize(design.system->services.size());
   outcome.summary.groups.resize(design.system->groups.size());
   outcome.needs_rare_cause_check = samples_rare_events(campaign_.sampling);
@@ -60,7 +68,7 @@ void VariantRunner::extend_plain_runs(const std::vector<Id>& ids, std::uint64_t 
   const auto make_workers = [&] {
     std::vector<std::unique_ptr<BlockWorker>> workers;
     for (const Id id : ids) {
-      workers.push_back(make_plain_run_worker(*variants_[id].design.system, campaign_,
+      workers.push_back(make_plain_run_worker(*variants_[id].design.system, variants_[id].campaign,
                                               outcome(id).warm_up, EqualServices::represented));
     }
     return std::make_unique<ComparisonWorker>(std::move(workers));
@@ -102,7 +110,8 @@ void VariantRunner::add_event_trials(const std::vector<Id>& ids) {
   const auto try_events = [&](std::size_t i, const std::atomic<bool>& cancelled) {
     Variant& variant = variants_[ids[i]];
     variant.single_events =
-        try_single_events(*variant.design.system, campaign_, variant.outcome.warm_up, cancelled);
+        try_single_events(variant.design.topology, *variant.design.system, variant.campaign,
+                          variant.outcome.warm_up, EventTrialEffort::for_table, cancelled);
     if (cancelled) variant.single_events.reset();
     variant.assessment.reset();
   };
@@ -112,7 +121,7 @@ void VariantRunner::add_event_trials(const std::vector<Id>& ids) {
 void VariantRunner::sample_rare_events(Variant& variant, unsigned threads) const {
   const System& system = *variant.design.system;
   CampaignOutcome& outcome = variant.outcome;
-  Campaign campaign = campaign_;
+  Campaign campaign = variant.campaign;
   campaign.threads = threads;
   const auto add_block = [&](const Progress& p) {
     if (p.last_block_summary->runs > 0)
@@ -132,11 +141,11 @@ void VariantRunner::sample_rare_events(Variant& variant, unsigned threads) const
 const Assessment& VariantRunner::assessment(Id id) const {
   const Variant& variant = variants_[id];
   if (variant.assessment) return *variant.assessment;
-  SimulatedDesign design{variant.design.topology, *variant.design.system, campaign_,
+  SimulatedDesign design{variant.design.topology, *variant.design.system, variant.campaign,
                          variant.outcome};
   if (design.topology != nullptr && campaign_.sampling == Sampling::fixed_run_count) {
     design.rare_cause_check =
-        check_for_rare_causes(*design.topology, design.system, campaign_, design.outcome);
+        check_for_rare_causes(*design.topology, design.system, variant.campaign, design.outcome);
   }
   if (variant.single_events) design.single_events = &*variant.single_events;
   return variant.assessment.emplace(assess(design, options_.detail));

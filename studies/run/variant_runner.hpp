@@ -42,6 +42,7 @@ class VariantRunner {
  private:
   struct Variant {
     DesignToCompare design;
+    Campaign campaign;  ///< the common one, perhaps with other objectives
     CampaignOutcome outcome = {};
     BlockMeanSeries blocks = {};
     mutable std::optional<Assessment> assessment = {};  ///< of all blocks so far, once needed

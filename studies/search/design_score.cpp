@@ -7,6 +7,7 @@
 #include "studies/assessment/typical_values.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/failed_requests.hpp"
+#include "studies/incidents/verdicts.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -48,6 +49,18 @@ void add_violation(const Estimate& share, Estimate& violation) {
   violation.high += excess(std::min(share.high, kMaxSafetyMargin * share.value));
 }
 
+void add_event_violations(const System& system, const Objectives& objectives,
+                          const SingleEvents& events, DesignScore& score) {
+  score.cpu_s += events.cpu_s;
+  for (const EventVerdict& miss : find_event_misses(system, objectives, events)) {
+    if (miss.status != EventVerdict::Status::missed) continue;
+    score.misses_on_some_event = true;
+    add_violation(
+        scaled(miss.worst->miss_shares.at(miss.objective.kind), 1.0 / kToleratedMissShare),
+        score.violation);
+  }
+}
+
 void add_cause_shares(const std::vector<CauseShare>& shares, DesignScore& score) {
   std::map<std::string, double> sums;
   for (const CauseShare& share : shares) {
@@ -77,14 +90,15 @@ Campaign scoring_campaign(const CompiledDesign& design, ScoreEffort effort) {
 
 /// Repeats a quarter of the runs with typical values, as `nines run` does.
 bool are_objectives_shown(const CompiledDesign& design, Campaign campaign,
-                          const CampaignOutcome& outcome) {
+                          const CampaignOutcome& outcome, const SingleEvents* single_events) {
   campaign.sampling = Sampling::fixed_run_count;
   campaign.runs /= 4;
   campaign.measure_options.only_totals = true;
   campaign.known_warm_up = outcome.warm_up;
   const Topology& topology = *design.topology;
   Assessment assessment =
-      assess({&topology, *design.system, design.campaign, outcome}, EstimateDetail::means);
+      assess({&topology, *design.system, design.campaign, outcome, {}, {}, single_events},
+             EstimateDetail::means);
   if (assessment.assumption_effects.are_unchecked()) {
     const auto estimates_of = [&](const System& system) {
       return interim_estimates(system, campaign, run_campaign(system, campaign));
@@ -147,9 +161,18 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
       add_violation(map_increasing(*failed, [&](double x) { return x / limit; }), score.violation);
     }
   }
+  std::optional<SingleEvents> events;
+  if (campaign.measure_options.objectives.covers) {
+    events = try_single_events(
+        effort == ScoreEffort::first_look ? nullptr : compiled->topology.get(), system, campaign,
+        outcome.warm_up, EventTrialEffort::for_verdicts, interrupted);
+    add_event_violations(system, campaign.measure_options.objectives, *events, score);
+  }
   if (effort != ScoreEffort::first_look && score.violation.low == 0 &&
-      !estimates.objectives.empty())
-    score.may_be_shown = are_objectives_shown(*compiled, campaign, outcome);
+      !estimates.objectives.empty()) {
+    score.may_be_shown =
+        are_objectives_shown(*compiled, campaign, outcome, events ? &*events : nullptr);
+  }
   return score;
 }
 

@@ -317,7 +317,8 @@ class DesignSearch {
     const double bound = cost_to_beat();
     std::erase_if(moves, [&](const SearchMove& move) {
       const double price = least_price(node.topology(), today_.topology(), move);
-      const bool may_help_otherwise = space_.values_data() || goal_violation(node) > 0;
+      const bool may_help_otherwise =
+          space_.values_data() || goal_violation(node) > 0 || node.score.misses_on_some_event;
       const double share = may_help_otherwise ? 1.0 : share_within_reach(node, move.tier);
       const double losses = std::max(0.0, node.score.cost.low - node.score.fixed_cost);
       return price > 0 && (node.score.fixed_cost + price + (1.0 - share) * losses >= bound ||
@@ -470,6 +471,23 @@ SearchNode* select_among(const SearchNodes& nodes, LoadedStudy problem,
   return chosen ? nodes[*chosen] : nullptr;
 }
 
+/// If `best` misses an RTO or RPO on some event that it need not cover, searches again with that
+/// requirement. Returns the design that is then chosen, if any.
+std::optional<SearchNode> search_for_every_event(const SearchSpace& space, LoadedStudy problem,
+                                                 const SearchNode& best,
+                                                 const DesignSearchOptions& options) {
+  const Objectives& objectives = best.topology().objectives;
+  if (objectives.covers || !objectives.has_rto_or_rpo()) return std::nullopt;
+  problem.study->covers_all_events = true;
+  const auto score =
+      score_design(problem, best.loaded, ScoreEffort::first_look, *options.interrupted);
+  if (!score || !score->misses_on_some_event) return std::nullopt;
+  DesignSearch search(space, problem, options);
+  const SearchNode* const chosen =
+      select_among(search.search(SearchGoal::cheapest), problem, options);
+  return chosen != nullptr ? std::optional(*chosen) : std::nullopt;
+}
+
 void name_searched_tiers(const SearchSpace& space, SearchSummary& summary) {
   const Topology& today = *space.generator().today().topology;
   for (const Tier& tier : find_tiers(today)) {
@@ -511,6 +529,14 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   sort_stably(found, {}, [](const SearchNode* node) { return node->score.fixed_cost; });
   SearchNodes finalists{search.today()};
   for (SearchNode* const node : found) add_unique(finalists, node);
+  // It comes last, so that the numbers of the other designs do not depend on it.
+  std::optional<SearchNode> safe;
+  if (best->score.violation.low == 0) safe = search_for_every_event(space, problem, *best, options);
+  if (safe && std::ranges::none_of(finalists, [&](const SearchNode* node) {
+        return space.fingerprint(node->topology(), {{}, "", node->option_values}) ==
+               space.fingerprint(safe->topology(), {{}, "", safe->option_values});
+      }))
+    finalists.push_back(&*safe);
   SearchSummary& summary = problem.study->search.emplace(search.summary());
   summary.is_complete = summary.is_complete && !*options.interrupted;
   summary.steps_to_best_guess =

@@ -12,8 +12,9 @@
 //
 // If the best design is not shown to meet the objectives and another one is, the search is repeated
 // with that requirement. If it has a single point of failure, a further search with half the budget
-// forbids them. A design gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for
-// as long as it may be the best.
+// forbids them. If it misses an RTO or RPO on a rare event, another search forbids that. A design
+// gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for as long as it may be
+// the best.
 #pragma once
 
 #include <atomic>

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/measures/service_hours.hpp"
+#include "studies/incidents/event_bytes.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/bottleneck.hpp"
 
@@ -91,6 +92,9 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
   campaign.sampling = loaded_study_.texts.rare_event_sampling_disabled ? Sampling::fixed_run_count
                                                                        : Sampling::with_rare_events;
   campaign.horizon_s = horizon_.length_s();
+  if (auto& covers = campaign.measure_options.objectives.covers;
+      !covers && study().covers_all_events)
+    covers.emplace();
   campaign.required_share_for_recovery =
       std::pow(study().plan_settings.required_share_of_lifetimes,
                campaign.horizon_s / topology.costs.asset_lifetime_s);
@@ -190,6 +194,14 @@ std::vector<SerializedBlockResult> StudyWorker::simulate_rare_event_blocks(
 std::vector<SerializedBlockResult> StudyWorker::simulate_blocks(
     std::uint32_t design, std::uint32_t first_block, std::uint32_t block_count,
     const std::atomic<bool>& cancelled) {
+  if (first_block == kEventTrialBlock) {
+    const auto compiled = designs_.get(design);
+    const SingleEvents events =
+        try_single_events(compiled->topology.get(), *compiled->system, compiled->campaign,
+                          compiled->warm_up, EventTrialEffort::for_verdicts, cancelled);
+    if (cancelled) return {};
+    return {{design, first_block, 0, serialize_single_events(events), {}}};
+  }
   const bool is_typical = first_block >= kFirstTypicalBlock;
   if (std::exchange(has_typical_values_, is_typical) != is_typical ||
       current_design_index_ != design) {

@@ -31,6 +31,7 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
   std::size_t typical_left = 1;
   std::vector<SerializedBlockResult> blocks;
   for (const StoredBlockMetadata& info : stored) {
+    if (info.index == kEventTrialBlock) continue;  // it is never merged with other blocks
     std::size_t& others_left = info.index >= kFirstTypicalBlock ? typical_left : rare_left;
     std::size_t& left = info.index >= kFirstLegacyRareEventBlock ? others_left : plain_left;
     if (left == 0 || (results.block_filter && !results.block_filter(info))) continue;

@@ -7,6 +7,7 @@
 #include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
+#include "studies/incidents/event_bytes.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/stopping.hpp"
@@ -65,7 +66,7 @@ void DesignResultAccumulator::use_rare_event_sampling() {
 std::optional<BlockAssignment> DesignResultAccumulator::next_assignment(std::uint32_t design,
                                                                         std::uint32_t block_limit) {
   for (BlockCounters* const sequence :
-       {&monte_carlo_blocks_, &rare_event_blocks_, &typical_blocks_}) {
+       {&monte_carlo_blocks_, &rare_event_blocks_, &typical_blocks_, &event_trial_block_}) {
     // Assign the first rare-event block alone: its worker does set-up that the others then reuse.
     const std::uint32_t limit = sequence == &rare_event_blocks_ && sequence->merged == 0
                                     ? std::min(1U, sequence->requested)
@@ -124,6 +125,10 @@ void DesignResultAccumulator::merge_ready_blocks() {
       }
     } else if (const auto rare_event_block = pop_next_block(rare_event_blocks_)) {
       add_rare_event_block(*rare_event_block);
+    } else if (event_trial_block_.requested > 0 && unmerged_blocks_.contains(kEventTrialBlock)) {
+      single_events_ = deserialize_single_events(
+          unmerged_blocks_.extract(kEventTrialBlock).mapped().serialized_summary);
+      event_trial_block_.merged = 1;
     } else {
       return;
     }
@@ -169,8 +174,10 @@ void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_
   rare_event_blocks_.requested = kFirstLegacyRareEventBlock;
   merge_ready_blocks();
   request_typical_runs();
+  request_event_trials();
   merge_ready_blocks();
-  monte_carlo_blocks_.requested = rare_event_blocks_.requested = typical_blocks_.requested = 0;
+  monte_carlo_blocks_.requested = rare_event_blocks_.requested = typical_blocks_.requested =
+      event_trial_block_.requested = 0;
   outcome_.stop_reason =
       stored_stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
   is_done_ = monte_carlo_blocks_.merged > 0;
@@ -199,7 +206,7 @@ void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
 /// Requests more blocks or finishes the design, by the same rules as `run_campaign`.
 void DesignResultAccumulator::apply_stopping_rule() {
   const Campaign& campaign = compiled_design_->campaign;
-  is_done_ = typical_blocks_.requested > 0;  // they come last
+  is_done_ = typical_blocks_.requested + event_trial_block_.requested > 0;  // they come last
   if (is_done_) return;
   if (!outcome_.rare_event_summary) {
     apply_monte_carlo_stopping_rule();
@@ -216,9 +223,10 @@ void DesignResultAccumulator::apply_stopping_rule() {
   } else if (campaign.precision) {
     outcome_.stop_reason = StopReason::precision;
   }
-  if (!has_pending_blocks() && samples_rare_events(campaign.sampling) &&
-      !campaign.has_legacy_assessment)
+  if (has_pending_blocks()) return;
+  if (samples_rare_events(campaign.sampling) && !campaign.has_legacy_assessment)
     request_typical_runs();
+  if (wants_event_trials(campaign)) request_event_trials();
   is_done_ = !has_pending_blocks();
 }
 
@@ -231,6 +239,7 @@ Assessment DesignResultAccumulator::assessment(
     campaign.sampling = Sampling::fixed_run_count;
   SimulatedDesign design{compiled_design_->topology.get(), *compiled_design_->system, campaign,
                          outcome_, std::move(rare_cause_check)};
+  if (single_events_) design.single_events = &*single_events_;
   if (!typical_runs_ || typical_runs_->runs != paired_runs_->runs) return assess(design, detail);
   const auto typical = with_typical_values(*compiled_design_);
   design.typical_runs.emplace(TypicalRunSums{*paired_runs_, *typical_runs_, *typical->system});

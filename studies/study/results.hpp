@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/incidents/single_events.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/block_scheduler.hpp"
 #include "studies/study/design_cache.hpp"
@@ -46,7 +47,8 @@ class DesignResultAccumulator {
   bool has_pending_blocks() const {
     return monte_carlo_blocks_.merged < monte_carlo_blocks_.requested ||
            rare_event_blocks_.merged < rare_event_blocks_.requested ||
-           typical_blocks_.merged < typical_blocks_.requested;
+           typical_blocks_.merged < typical_blocks_.requested ||
+           event_trial_block_.merged < event_trial_block_.requested;
   }
   /// Raises the requested Monte Carlo blocks, and rare-event blocks if used, to `total_blocks`.
   void request_blocks_up_to(std::uint32_t total_blocks);
@@ -55,6 +57,8 @@ class DesignResultAccumulator {
   bool has_started_rare_event_check() const { return has_started_rare_event_check_; }
   /// Requests the first plain blocks again with typical values, if the design has any.
   void request_typical_runs();
+  void request_event_trials() { event_trial_block_.requested = 1; }
+  const std::optional<SingleEvents>& single_events() const { return single_events_; }
   /// Requests as many rare-event blocks as Monte Carlo blocks, and uses them in `per_block_means`.
   void use_rare_event_sampling();
   bool uses_rare_event_sampling() const { return uses_rare_event_sampling_; }
@@ -81,6 +85,8 @@ class DesignResultAccumulator {
   BlockCounters monte_carlo_blocks_;
   BlockCounters rare_event_blocks_{.first_block = kFirstRareEventBlock};
   BlockCounters typical_blocks_{.first_block = kFirstTypicalBlock};
+  BlockCounters event_trial_block_{.first_block = kEventTrialBlock};
+  std::optional<SingleEvents> single_events_;
   std::optional<RunsSummary> paired_runs_;  ///< the plain runs that `typical_runs_` repeats
   std::optional<RunsSummary> typical_runs_;
   std::map<std::uint32_t, SerializedBlockResult> unmerged_blocks_;

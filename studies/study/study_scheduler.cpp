@@ -64,8 +64,13 @@ void StudyScheduler::start_design(std::uint32_t d) {
   design.is_started = true;
   try {
     auto compiled = designs_.get(d);
-    if (!is_sharded_by_block_)
+    if (!is_sharded_by_block_) {
       design.result = std::make_unique<DesignResultAccumulator>(std::move(compiled));
+    } else if (is_in_shard(d, 0) && wants_event_trials(compiled->campaign) &&
+               (store_ == nullptr || !store_->find_block(d, kEventTrialBlock))) {
+      design.must_assign_event_trials = true;
+      ++design.blocks_left;
+    }
   } catch (const InvalidDesignError&) {
     skip_invalid_design(d);
     return;
@@ -135,6 +140,8 @@ std::optional<BlockAssignment> StudyScheduler::next_assignment(std::uint32_t max
       if (const auto assignment = design.result->next_assignment(d, max_blocks)) return assignment;
       continue;
     }
+    if (std::exchange(design.must_assign_event_trials, false))
+      return BlockAssignment{d, kEventTrialBlock, 1};
     const std::uint32_t limit = max_blocks_per_design_;
     const auto is_needed = [&](std::uint32_t block) {
       const bool is_stored = block < design.is_block_stored.size() && design.is_block_stored[block];

@@ -35,10 +35,11 @@ class StudyScheduler final : public RunBlockScheduler {
  private:
   struct DesignProgress {
     std::unique_ptr<DesignResultAccumulator>
-        result;                         ///< set while in progress, unless sharded by block
-    std::uint32_t next_block = 0;       ///< the first block not assigned yet
-    std::uint32_t blocks_left = 0;      ///< if sharded by block: this shard's remaining blocks
-    std::vector<bool> is_block_stored;  ///< by block index: the store already had the block
+        result;                             ///< set while in progress, unless sharded by block
+    std::uint32_t next_block = 0;           ///< the first block not assigned yet
+    std::uint32_t blocks_left = 0;          ///< if sharded by block: this shard's remaining blocks
+    std::vector<bool> is_block_stored;      ///< by block index: the store already had the block
+    bool must_assign_event_trials = false;  ///< if sharded by block: they go with block 0
     bool is_started = false;
     bool is_done = false;
   };

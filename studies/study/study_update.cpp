@@ -20,9 +20,11 @@ std::multimap<std::string, std::uint32_t> designs_by_key(const LoadedStudy& stud
 }
 
 /// Returns a filter for the blocks that `campaign` would simulate. The last may have fewer runs.
-BlockFilter make_block_filter(const Campaign& campaign) {
-  return [runs = campaign.runs,
-          samples_rare = samples_rare_events(campaign.sampling)](const StoredBlockMetadata& b) {
+BlockFilter make_block_filter(const Campaign& stored, const Campaign& campaign) {
+  return [runs = campaign.runs, samples_rare = samples_rare_events(campaign.sampling),
+          has_same_confidence =
+              stored.confidence == campaign.confidence](const StoredBlockMetadata& b) {
+    if (b.index == kEventTrialBlock) return has_same_confidence;  // it holds intervals
     if (b.index >= kFirstLegacyRareEventBlock)
       return samples_rare && b.index >= kFirstRareEventBlock;
     const std::uint64_t first = std::uint64_t{b.index} * kRunsPerBlock;
@@ -42,7 +44,6 @@ std::vector<ResultReuseCandidate> find_reusable_results(const Store& store,
                                                         const LoadedStudy& study) {
   const Campaign& campaign = study.study->campaign;
   const auto new_designs = designs_by_key(study);
-  const BlockFilter filter = make_block_filter(campaign);
   std::vector<Store> sources{store};
   for (const std::uint32_t number : store.archive_numbers())
     sources.push_back(store.open_archive(number));
@@ -51,9 +52,13 @@ std::vector<ResultReuseCandidate> find_reusable_results(const Store& store,
     const LoadedStudy original = load_stored_study(source);
     if (!have_compatible_blocks(original, study)) continue;
     const std::vector<std::string> original_keys = design_keys(original);
+    const BlockFilter filter = make_block_filter(original.study->campaign, campaign);
+    const auto has_usable_runs = [&](const StoredBlockMetadata& block) {
+      return block.index != kEventTrialBlock && filter(block);
+    };
     for (const StoredDesignMetadata& design : source.designs()) {
-      const auto blocks =
-          static_cast<std::size_t>(std::ranges::count_if(source.list_blocks(design.index), filter));
+      const auto blocks = static_cast<std::size_t>(
+          std::ranges::count_if(source.list_blocks(design.index), has_usable_runs));
       if (blocks == 0) continue;
       const bool stays_finished = design.stop_reason &&
                                   have_same_stopping_rule(original.study->campaign, campaign) &&

@@ -420,3 +420,10 @@ nines: 1
 components: {users: {kind: client}, "n-[1..2]": {kind: node, failures: {f: {mttf: 50h, mttr: 2h}}}}
 groups: {g: {policy: active_active, members: n-1, calls: h}, h: {policy: active_active, members: n-2}}
 services: {s: {from: users, through: [g, h]}}
+--- # covered-events
+nines: 1
+domains: {site: {failures: {fire: {mttf: 900h, mttr: 2h, destroys_data: true}}}}
+components: {users: {kind: client}, "m-[1..2]": {kind: node, domain: site, failures: {f: {mttf: 50h, mttr: 2h}}}}
+groups: {m: {policy: primary_replica, members: m-*, detection: {delay: {down: 1min}}, replication: {lag: 2s}}}
+services: {s: {from: users, through: m, workload: {writes: 20/s}}}
+objectives: {rto: 5min, rpo: 10s, covers: {except: fire}, durability: 99 %}

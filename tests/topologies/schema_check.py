@@ -41,6 +41,8 @@ BEYOND_A_SCHEMA = {
     "alert-two-rules", "alert-utilisation-of-a-member", "alert-watches-itself", "crew-called-at-random",
     "failure-by-a-crew", "repair-needs-itself-in-a-range", "mistakes-by-a-crew", "notices-without-alerts", "repair-by-two-crews",
     "work-of-an-unknown-crew",
+    # Objectives: which events there are, and what they destroy.
+    "covers-no-event", "covers-without-an-rto", "durability-without-data",
     # Planned work: who its group is made of.
     "work-at-random-on-sunday", "work-bad-crash-with-check", "work-bad-without-requests",
     "work-in-two-paces", "work-on-a-shared-member", "work-on-parts",

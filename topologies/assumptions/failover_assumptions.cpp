@@ -139,7 +139,8 @@ void find_failover_assumptions(AssumptionFinder& finder) {
     if (!s.failover || std::ssize(group->members) <= needed) continue;
     if (group->policy->has_active_standby_roles) {
       find_ideal_failover_times(finder, *group);
-      if (!s.automatic.is_explicit()) finder.add(kCertainFailover, *group);
+      if (!s.automatic.is_explicit() && !s.fails_on_demand.is_explicit())
+        finder.add(kCertainFailover, *group);
       if (s.fails_on_demand && !s.fails_on_demand.is_explicit())
         finder.add(kCertainStandby, *group);
       if (s.fencing.is(true)) find_ideal_fencing(finder, *group);

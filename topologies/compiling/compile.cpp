@@ -25,6 +25,7 @@
 #include "topologies/compiling/service_groups.hpp"
 #include "topologies/compiling/write_sources.hpp"
 #include "topologies/features/costs.hpp"
+#include "topologies/features/covered_events.hpp"
 #include "topologies/features/crews.hpp"
 #include "topologies/features/data_loss.hpp"
 #include "topologies/features/domains.hpp"
@@ -616,6 +617,7 @@ std::unique_ptr<System> compile(const Topology& topology, DistributionForm distr
   system->has_maintenance_or_experiments =
       !topology.planned_work.empty() || !topology.chaos_experiments.empty();
   set_downtime_cost_hours(topology, *system);
+  system->covered_events = compile_covered_events(topology, *system->model);
   system->longest_mean_recovery_s =
       std::max(longest_mean_recovery_s(*system), longest_mean_wait_before_repair_s(topology));
   return system;

@@ -81,13 +81,14 @@ MapSchema make_component_type_schema() {
   return schema;
 }
 
+Parameter fraction_key(const char* key, std::string help) {
+  Parameter p = quantity(key, Dimension::fraction, std::move(help));
+  p.min_exclusive = p.max_exclusive = true;
+  return p;
+}
+
 /// Returns the per-service objectives. `subject` goes into the help text, e.g. "every service".
 std::vector<Parameter> service_objective_keys(const std::string& subject) {
-  const auto fraction_key = [](const char* key, std::string help) {
-    Parameter p = quantity(key, Dimension::fraction, std::move(help));
-    p.min_exclusive = p.max_exclusive = true;
-    return p;
-  };
   return {
       fraction_key("availability", "Availability SLO: the share of time that " + subject +
                                        " must be up in each SLO window (by default, the whole "
@@ -186,7 +187,18 @@ std::shared_ptr<const MapSchema> make_topology_objectives_schema() {
                 "instead."),
        quantity("rpo_time", Dimension::duration,
                 "Recovery point objective (RPO) as a duration: the maximum time between the oldest "
-                "write lost in an incident and the last acknowledged write.")}});
+                "write lost in an incident and the last acknowledged write."),
+       tagged_names_key(
+           "covers",
+           {NameKind::failure_mode, NameKind::component, NameKind::domain, NameKind::group},
+           {"except"},
+           "Events that must meet the RTO and RPO, however rare they are: `all`, a list, or "
+           "`{except: [...]}`. Name an event by its failure mode, by what fails, by both as in "
+           "`site/fire`, or by its maintenance or surge. Default: checks and plans judge only the "
+           "share of years that meet the RTO and RPO."),
+       fraction_key("durability",
+                    "Durability objective: the probability that a year passes without the loss of "
+                    "all replicas and backups of some data, such as `99.999999999 %`.")}});
   const std::vector<Parameter> service_keys = service_objective_keys("every service");
   objectives->parameters.insert(objectives->parameters.begin(), service_keys.begin(),
                                 service_keys.end());

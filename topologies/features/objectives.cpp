@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "topologies/features/covered_events.hpp"
 #include "topologies/features/hints.hpp"
 
 namespace nines {
@@ -83,7 +84,9 @@ void read_objectives(Topology& topology) {
                          .rpo_writes = s.rpo.optional(),
                          .rpo_s = s.rpo_time_s.optional(),
                          .window_s = s.window_s.optional(),
-                         .service_hours = read_service_hours(s)};
+                         .service_hours = read_service_hours(s),
+                         .covers = read_covered_events(s),
+                         .durability = s.durability.optional()};
   for (const TopologyService& service : topology.services) {
     if (!service.spec.objectives) continue;
     const ServiceObjectives own = read_service_objectives(*service.spec.objectives);
@@ -148,6 +151,11 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
             : hint_to_add_workload(topology.services.front(), "writes", "20/s"));
   }
   check_request_objectives(topology, diagnostics);
+  if (std::ranges::none_of(facts, &GroupFacts::can_lose_data)) {
+    diagnostics.add_ineffective_key_error(
+        objectives.durability, "no failure destroys the data of a group ('destroys_data')");
+  }
+  check_covered_events(topology, objectives, diagnostics);
 }
 
 }  // namespace nines

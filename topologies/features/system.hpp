@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/measures/costs.hpp"
+#include "models/measures/objectives.hpp"
 #include "models/services/service.hpp"
 
 namespace nines {
@@ -40,6 +41,7 @@ struct System {
   std::shared_ptr<const Model> model;
   DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
+  CoveredEvents covered_events;
   std::vector<MemberPairConnectivity> member_connectivity;
   std::vector<MemberClass> member_classes;      ///< by component, then by group of the topology
   std::vector<double> restart_of_dependants_s;  ///< by component; see parts.hpp

@@ -25,4 +25,5 @@ services:
   shop: {from: users, through: [edge, db], workload: {writes: 50/s}}
 
 # Your targets: availability (SLO), longest outage (RTO) and largest data loss (RPO).
+# With `covers: all`, checks and plans enforce the RTO and RPO on every event, however rare.
 objectives: {availability: 99.99 %, rto: 5min, rpo: 0 writes}

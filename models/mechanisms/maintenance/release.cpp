@@ -65,9 +65,10 @@ BadReleaseModel::ReleaseEvent BadReleaseModel::wake(ReactionContext& context, Wa
 void BadReleaseModel::declare_randomness(DeclaredRandomness& sources) const {
   const NoticeAndRollbackTimers& rollback_timers = config_.rollback_timers;
   sources.adverse_outcomes.push_back(
-      {"bad release",
-       config_.bad_probability,
-       {rollback_timers.time_to_notice, rollback_timers.rollback_time}});
+      {.name = "bad release",
+       .probability = config_.bad_probability,
+       .impact_durations = {rollback_timers.time_to_notice, rollback_timers.rollback_time},
+       .spoils_disruption = true});
   sources.add_duration("time until a bad release fails", config_.failure_delay);
   sources.add_duration("time to notice a bad release", rollback_timers.time_to_notice);
   sources.add_duration("rollback", rollback_timers.rollback_time);

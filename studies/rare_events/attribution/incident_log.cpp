@@ -50,6 +50,9 @@ const IncidentKey* IncidentKeys::of_combination(const CutSet& elements,
       key_.push_back(has_root ? kinds_[element.root_cause] : kind_of(element));
     previous = &element;
   }
+  // The steps of a maintenance or release are one event.
+  if (std::erase(key_, EventKinds::kAnyMaintenance) > 0)
+    key_.push_back(EventKinds::kAnyMaintenance);
   if (key_.size() < 2) return nullptr;
   std::ranges::sort(key_);
   return &*keys_.insert(key_).first;

@@ -78,6 +78,13 @@ void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& to
   entry->weighted_amount += impact.weighted_amount;
 }
 
+void DowntimeAndLossLedger::add_impaired_non_members(const ImpairedElements& impaired,
+                                                     CutSet& elements) const {
+  for (const ImpairedElements::Impairment& element : impaired.all()) {
+    if (!is_group_member.back()[element.id]) elements.push_back(element.id);
+  }
+}
+
 CutSet DowntimeAndLossLedger::members_of_most_impaired_group(
     const ImpairedElements& impaired) const {
   const std::vector<ImpairedElements::Impairment>& elements = impaired.all();

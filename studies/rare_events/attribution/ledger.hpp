@@ -105,6 +105,8 @@ struct DowntimeAndLossLedger {
   bool records_incidents() const { return !on_failure_set_found && !measure_options.only_totals; }
   /// Returns the impaired members of the group with the most impaired members, in ascending order.
   CutSet members_of_most_impaired_group(const ImpairedElements& impaired) const;
+  /// Adds the impaired elements that are in no group, such as a failure domain or a link.
+  void add_impaired_non_members(const ImpairedElements& impaired, CutSet& elements) const;
   /// Adds the active load surges to `elements`, unless `elements` alone is known to cause the
   /// impact.
   void add_active_load_surges(std::size_t impact_index, const ImpairedElements& impaired,

@@ -124,11 +124,7 @@ CutSet DataLossAttribution::elements_causing_loss(const GroupLossState& group) c
     if (ledger_.is_group_member[group.group_index][element.id]) elements.push_back(element.id);
   }
   keep_most_impaired_set(ledger_.system, elements);
-  if (elements.size() < 2) {
-    for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
-      if (!ledger_.is_group_member.back()[element.id]) elements.push_back(element.id);
-    }
-  }
+  if (elements.size() < 2) ledger_.add_impaired_non_members(impaired_elements_, elements);
   std::sort(elements.begin(), elements.end());
   return elements;
 }
@@ -195,6 +191,7 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
   group.lost_writes = group.data_loss_count = 0.0;
   const MeasureOptions& options = ledger_.measure_options;
   const bool is_all_lost = std::exchange(group.is_unrecoverable, false);
+  if (!ledger_.system.covered_events.contains(group.root_fault)) return;
   if (options.objectives.rpo_writes &&
       (is_all_lost || lost_writes > *options.objectives.rpo_writes))
     counting_.record_objective_violation(ObjectiveKind::rpo_writes, cause_time, ledger_);

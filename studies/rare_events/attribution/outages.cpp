@@ -13,6 +13,12 @@ namespace {
 // the service down, the same branches count the downtime of each affected shard or class.
 constexpr std::ptrdiff_t kMaxSubServicesWithOwnCauses = 32;
 
+bool is_load_change(const Model& model, EventSourceId event) {
+  const std::size_t timer = index(event) - index(model.event_source(TimerId{}));
+  return timer < model.timers.size() && (model.timers[timer].role == TimerRole::load_profile ||
+                                         model.timers[timer].role == TimerRole::load_growth);
+}
+
 }  // namespace
 
 OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
@@ -131,6 +137,10 @@ void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
     if (!outage.is_multi_failure && may_have_cut_set && !take_over_cause_of_parent(outage))
       attribute_to_multiple_failures(outage, snapshot);
     attribute_to_single_failure(outage);
+    if (outage.start_s == snapshot.time_s && ledger_.records_incidents() &&
+        !impaired_elements_.all().empty() &&
+        is_load_change(*ledger_.system.model, root_fault_of(ledger_.cause_finder, outage.cause)))
+      outage.earlier_failure = impaired_elements_.all().back().root_cause;
     update_outage_totals(outage, snapshot);
   };
   const auto needs_parent = [&](const Outage& outage) {
@@ -236,13 +246,28 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
   return cut;
 }
 
+void OutageAttribution::find_combination(Outage& outage, const CutSet& elements,
+                                         const ObserverRunView& snapshot) {
+  outage.combination_start_s = snapshot.time_s;
+  outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
+  const auto has_data = [&](std::uint32_t element) {
+    return impaired_elements_.has_data(element, snapshot.state);
+  };
+  if (outage.combination != nullptr || outage.start_s < snapshot.time_s ||
+      std::ranges::all_of(elements, has_data))
+    return;
+  // A cut set names the members that lack their data, but not the domain that destroyed it.
+  CutSet with_domains = elements;
+  ledger_.add_impaired_non_members(impaired_elements_, with_domains);
+  std::ranges::sort(with_domains);
+  outage.combination = ledger_.incident_keys.of_combination(with_domains, impaired_elements_);
+}
+
 void OutageAttribution::attribute_to_multiple_failures(Outage& outage,
                                                        const ObserverRunView& snapshot) {
   const CutSet elements = elements_causing_outage(outage, snapshot.state);
-  if (outage.combination == nullptr && elements.size() > 1 && ledger_.records_incidents()) {
-    outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
-    outage.combination_start_s = snapshot.time_s;
-  }
+  if (outage.combination == nullptr && ledger_.records_incidents())
+    find_combination(outage, elements, snapshot);
   if (ledger_.on_failure_set_found && !elements.empty())
     ledger_.on_failure_set_found(ImpactIndexer::downtime_index(outage.service), elements);
   const CauseTime cause_time = counting_.oldest_cause_time(elements, impaired_elements_);
@@ -305,7 +330,8 @@ void OutageAttribution::record_incident(const Outage& outage, double t_s,
   const IncidentKey* const incident =
       outage.combination != nullptr && t_s > outage.combination_start_s
           ? outage.combination
-          : ledger_.incident_keys.of_event(root_fault_of(ledger_.cause_finder, outage.cause));
+          : ledger_.incident_keys.of_event(
+                outage.earlier_failure.value_or(root_fault_of(ledger_.cause_finder, outage.cause)));
   ledger_.service_totals[outage.service].incidents.push_back(
       {incident, quantity, value, counting_.sampling_weight, outage.is_censored});
 }
@@ -349,7 +375,8 @@ void OutageAttribution::end_outage(Outage& outage, double t_s) {
   if (ledger_.system.services[outage.service].parent_service_index) return;
   const ServiceObjectives objectives =
       ledger_.measure_options.objectives.for_service(ledger_.system.services[outage.service].name);
-  if (objectives.rto_s && outage.has_observed_start && duration_s > *objectives.rto_s) {
+  if (objectives.rto_s && outage.has_observed_start && duration_s > *objectives.rto_s &&
+      ledger_.system.covered_events.contains(root_fault_of(ledger_.cause_finder, outage.cause))) {
     counting_.record_objective_violation(ObjectiveKind::rto, outage.cause_time, ledger_);
   }
   if (!objectives.availability) return;

@@ -65,6 +65,8 @@ class OutageAttribution {
     CutSetTracker cut_set_tracker = {};
     const IncidentKey* combination = nullptr;  ///< null while one event explains the outage
     double combination_start_s = 0.0;
+    /// If the daily load begins the outage: the failure without which it would not.
+    std::optional<EventSourceId> earlier_failure = {};
   };
   /// The outages of one service since the warm-up ended, whatever their cause.
   struct ServiceOutageHistory {
@@ -76,6 +78,7 @@ class OutageAttribution {
   bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);
+  void find_combination(Outage& outage, const CutSet& elements, const ObserverRunView& snapshot);
   void attribute_to_multiple_failures(Outage& outage, const ObserverRunView& snapshot);
   void attribute_to_single_failure(Outage& outage) const;
   void update_outage_totals(Outage& outage, const ObserverRunView& snapshot);

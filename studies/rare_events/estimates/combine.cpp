@@ -8,6 +8,7 @@
 #include "studies/rare_events/estimates/branch_estimates.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/cross_check.hpp"
+#include "studies/rare_events/estimates/incident_sums.hpp"
 #include "studies/rare_events/estimates/metrics.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/rare_events/estimates/worst_case_impact.hpp"
@@ -463,9 +464,11 @@ Estimates estimate(const System& system, const Campaign& campaign, const Campaig
   if (estimates.costs && is_changed)
     update_downtime_and_loss_costs(system, estimates, *estimates.costs);
   for (ObjectiveEstimate& objective : estimates.objectives) {
+    if (objective.kind == ObjectiveKind::durability) continue;
     if (separate) refine_objective_probability(system, campaign, outcome, objective);
     evaluate_objective_means(campaign, estimates.services, objective);
   }
+  if (separate) refine_permanent_losses(system, campaign, *outcome.rare_event_summary, estimates);
   return estimates;
 }
 

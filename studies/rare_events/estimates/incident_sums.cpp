@@ -6,8 +6,15 @@
 
 #include <fmt/ranges.h>
 
+#include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/permanent_loss.hpp"
+#include "studies/rare_events/estimates/branch_summary.hpp"
+
 namespace nines {
 namespace {
+
+/// Key in `extra_measure_sums`: x is a run's permanent losses, and y its losses of all replicas.
+constexpr const char* kPermanentLossesKey = "permanent_losses";
 
 // Each is followed by the numbers of an `IncidentKey`.
 constexpr std::string_view kIncidentTotalsPrefix = "incident_totals ";
@@ -86,6 +93,22 @@ std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branch
     }
   }
   return incidents;
+}
+
+void refine_permanent_losses(const System& system, const Campaign& campaign,
+                             const RunsSummary& branches, Estimates& estimates) {
+  set_permanent_losses(system, campaign, estimates, [&](std::size_t s, const Estimate& of_groups) {
+    const BivariateRunSums sums =
+        sums_for_key(branches.services[s].extra_measure_sums, kPermanentLossesKey);
+    if (!(sums.y > 0) || (sums.x == 0 && of_groups.value > 0)) return of_groups;
+    const Estimate share =
+        sums.x >= sums.y ? Estimate{1.0, 1.0, 1.0}
+        : sums.x > 0
+            ? estimate_share_of_total(sums, sums.y, sums.yy, sums.runs_added, campaign.confidence)
+            : estimate_proportion(0.0, sums.y * sums.y / sums.yy, campaign.confidence);
+    const Estimate all = *sum_over_groups(estimates, estimates.services[s], "data_losses_per_year");
+    return Estimate{share.value * all.value, share.low * all.low, share.high * all.high};
+  });
 }
 
 }  // namespace nines

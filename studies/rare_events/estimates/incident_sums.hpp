@@ -1,12 +1,10 @@
 // The sums of a service's incidents over runs of rare-event sampling, as its blocks hold them.
 #pragma once
 
+#include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/estimates/histogram.hpp"
 
 namespace nines {
-
-/// Key in `extra_measure_sums`: x is a run's permanent losses, and y its losses of all replicas.
-inline constexpr const char* kPermanentLossesKey = "permanent_losses";
 
 struct IncidentSums {
   /// Totals by `IncidentRecord::Quantity`. Lengths and recovery points are counted, not added.
@@ -24,5 +22,10 @@ void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums&
 KeyedSums extract_incident_sums(std::size_t service, RunsSummary& block);
 std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branches,
                                                        std::size_t service);
+
+/// Estimates the permanent losses as the share of the losses of all replicas that they have in the
+/// branches. An event that destroys several groups then counts once.
+void refine_permanent_losses(const System& system, const Campaign& campaign,
+                             const RunsSummary& branches, Estimates& estimates);
 
 }  // namespace nines

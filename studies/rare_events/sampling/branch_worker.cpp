@@ -68,6 +68,7 @@ struct ExcursionStart {
   ImpactAttribution attribution;
   Simulator simulator;
   ExcursionBudget::Deviations deviations;
+  double weight = 0.0;  ///< of each copy
   std::uint64_t seed = 0;
   std::uint64_t copies_left = 0;  ///< to follow once the branch has ended
 };
@@ -300,15 +301,16 @@ class RareEventBlockWorker final : public BlockWorker {
     start.copies_left = static_cast<std::uint64_t>(mean_copies + to_uniform(hash_mix(start.seed)));
     if (start.copies_left == 0) return;
     start.simulator.fork_from(branch_simulator_, start.seed | 1U);
-    start.attribution.begin_branch(branch_attribution_, start.simulator, excursion,
-                                   weight / mean_copies);
+    // Without weight: the branch has already counted an outage that begins now.
+    start.attribution.begin_branch(branch_attribution_, start.simulator, excursion, 0.0);
+    start.weight = weight / mean_copies;
   }
 
   void follow_excursion(ExcursionStart& start) {
     const std::uint64_t cpu_before_ns = total_cpu_ns();
     Trunk& trunk = trunks_[++depth_];
     trunk.excursion = start.attribution.counted_cause_time();
-    trunk.weight = start.attribution.sampling_weight();
+    trunk.weight = start.weight;
     trunk.seed = hash_mix(start.seed, start.copies_left--);
     trunk.simulator.fork_from(start.simulator, trunk.seed | 1U);
     // Otherwise all excursions of a run would meet the same failures.

@@ -40,7 +40,7 @@ std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
     case DowntimePhase::election:
       return i18n("{} leader election", subject);
     case DowntimePhase::restore:
-      return i18n("{} restore from backup", subject);
+      return i18n("{} restore after data loss", subject);
     case DowntimePhase::recovery:
       return i18n("{} recovery", subject);
     case DowntimePhase::rebuild:

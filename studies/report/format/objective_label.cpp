@@ -19,6 +19,8 @@ std::string objective_label(const Localiser& i18n, const Objective& objective) {
       return "RPO " + i18n.duration(target);
     case ObjectiveKind::rpo_writes:
       return i18n("RPO {} write{}", format_number(target), target == 1 ? "" : "s");
+    case ObjectiveKind::durability:
+      return i18n("Durability {} nines", fmt::format("{:.3g}", -std::log10(1.0 - target)));
     case ObjectiveKind::experiments:
       break;
   }

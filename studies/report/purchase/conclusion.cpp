@@ -44,6 +44,14 @@ bool is_missed(const CandidateDesign& design, const ObjectiveResult& o) {
   return misses || o.measure == design.assessment.missed_objective;
 }
 
+/// True if the page begins with an event that may miss the objective, so it must not call it met.
+bool has_worst_event(const PurchaseReportFormatter& p, const ObjectiveResult& objective) {
+  return std::ranges::any_of(
+      p.purchase.checked_assessment().objectives, [&](const ObjectiveEstimate& o) {
+        return key_of(o.kind) == objective.measure && o.event_verdict && o.event_verdict->worst;
+      });
+}
+
 /// Says which hours count, and how long the service is down if all hours count.
 std::string service_hours_sentence(const PurchaseReportFormatter& p) {
   return p.i18n("Downtime here counts service hours only ({}); around the clock it is {} a year.",
@@ -148,7 +156,8 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
   }
   std::vector<std::string> other_objectives;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if (!p.is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s)
+    if ((!p.is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s) &&
+        !has_worst_event(p, o))
       other_objectives.push_back(objective_with_limit_text(p, o));
   }
   if (!other_objectives.empty()) {
@@ -156,7 +165,8 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
                                                : "It also meets the objective for {}.",
                              i18n.join_names(other_objectives)));
   }
-  if (sentences.empty()) sentences.push_back(i18n("No objective was set."));
+  if (sentences.empty() && design.assessment.objectives.empty())
+    sentences.push_back(i18n("No objective was set."));
   return sentences;
 }
 
@@ -215,8 +225,11 @@ std::string choice_reason_text(const PurchaseReportFormatter& p, const Candidate
     return is_judged(d) && (!d.has_estimates() || d.cost_vs_best.value < 0);
   });
   const std::string losses_note = p.has_priced_losses() ? i18n(", losses included") : "";
-  return cheapest_of_all
-             ? i18n("The cheapest of the {} designs compared{}.", count, losses_note)
+  if (cheapest_of_all)
+    return i18n("The cheapest of the {} designs compared{}.", count, losses_note);
+  return p.purchase.choice_for_every_event
+             ? i18n("The cheapest of {} designs that meets the objectives in most years{}.", count,
+                    losses_note)
              : i18n("The cheapest of {} designs that meets the objectives{}.", count, losses_note);
 }
 
@@ -404,7 +417,8 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
   for (const ObjectiveResult& o : design.assessment.objectives) {
     if (p.is_downtime_objective(o)) continue;
     has_other_objectives = true;
-    if (!is_missed(design, o)) add_unique(met, objective_with_limit_text(p, o));
+    if (!is_missed(design, o) && !has_worst_event(p, o))
+      add_unique(met, objective_with_limit_text(p, o));
   }
   const std::vector<std::string> missed = describe_missed_objectives(p, design);
   if (!missed.empty() && has_other_objectives) {
@@ -535,6 +549,14 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
 PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
   PurchaseConclusion conclusion = conclusion_without_caveats(p);
   add_assumption_caveats(p, conclusion);
+  if (std::vector<std::string> missed = missed_event_sentences(p); !missed.empty()) {
+    // The other design comes last, because the sentences in between are about this one.
+    if (p.purchase.choice_for_every_event) {
+      conclusion.sentences.push_back(std::move(missed.back()));
+      missed.pop_back();
+    }
+    conclusion.sentences.insert(conclusion.sentences.begin(), missed.begin(), missed.end());
+  }
   if (p.counts_service_hours()) conclusion.sentences.push_back(service_hours_sentence(p));
   const auto unjudged_count =
       std::ranges::count_if(p.purchase.designs, [](const CandidateDesign& d) {

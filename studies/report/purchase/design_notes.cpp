@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/names.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "topologies/editing/changes/differences.hpp"
 
 namespace nines::report {
@@ -64,6 +66,32 @@ SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& 
                    spofs.empty() ? SummaryTone{} : SummaryTone::warning});
   if (purchase.search && !spofs.empty())
     lines.push_back({i18n("Without SPOF"), redundant_design_text(i18n, purchase)});
+  return lines;
+}
+
+SummaryLines missed_event_notes(const Localiser& i18n, const PurchaseAnalysis& purchase,
+                                const std::function<std::string(std::size_t)>& design_name) {
+  SummaryLines lines;
+  if (!purchase.chosen_or_closest_design_index) return lines;
+  std::vector<ObjectiveKind> listed;
+  for (const ObjectiveEstimate& o : purchase.checked_assessment().objectives) {
+    if (!o.event_verdict || !o.event_verdict->worst || contains(listed, o.kind)) continue;
+    if (!is_missed_on_some_event(o) && o.must_cover_events)
+      continue;  // it is reported as not shown
+    listed.push_back(o.kind);
+    lines.push_back({objective_label(i18n, o.event_verdict->objective),
+                     event_verdict_text(i18n, *o.event_verdict),
+                     is_missed_on_some_event(o) ? SummaryTone::bad : SummaryTone::warning});
+  }
+  const std::optional<ChoiceForEveryEvent>& choice = purchase.choice_for_every_event;
+  if (!choice) return lines;
+  lines.push_back({i18n("Instead"),
+                   choice->chosen_index
+                       ? i18n("the cheapest design that misses on no event costs {} a year: {}",
+                              purchase::with_currency(i18n, format_money(choice->cost_per_year),
+                                                      purchase.currency),
+                              design_name(*choice->chosen_index))
+                       : i18n("no design that was tried meets the objectives on every event")});
   return lines;
 }
 

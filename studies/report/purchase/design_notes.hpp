@@ -11,6 +11,10 @@ namespace nines::report {
 /// Returns the steps from today's design, the placement and the single points of failure.
 SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& purchase);
 /// Returns what a search tried and left out; nothing for a study file.
+/// Says on which events the best design misses an RTO or RPO, and which design does not.
+/// `design_name` takes an index in `purchase.designs`.
+SummaryLines missed_event_notes(const Localiser& i18n, const PurchaseAnalysis& purchase,
+                                const std::function<std::string(std::size_t)>& design_name);
 SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchase);
 
 }  // namespace nines::report

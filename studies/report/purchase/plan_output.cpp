@@ -12,8 +12,11 @@
 #include "models/measures/service_hours.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
+#include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/study/study_output.hpp"
+#include "studies/report/summary/incident_text.hpp"
+#include "topologies/editing/changes/differences.hpp"
 
 namespace nines::report {
 namespace {
@@ -132,6 +135,12 @@ std::string missed_objective_text(const DesignAssessment& d, double lifetime_s) 
     if (o.measure != d.missed_objective) continue;
     if (o.share_of_windows_met)
       return fmt::format("misses {}: met in only {}", objective, windows_met_text(o));
+    if (const ObjectiveEstimate* const missed = find_objective_missed_on_some_event(d.estimates);
+        missed != nullptr && missed->must_cover_events && key_of(missed->kind) == o.measure) {
+      return fmt::format(
+          "misses {} on {}", objective,
+          incident_label(Localiser(Language::english), *missed->event_verdict->worst));
+    }
     if (o.share_of_lifetimes_met) {
       return fmt::format("misses {}: {}", objective,
                          violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
@@ -177,6 +186,8 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
   switch (d.verdict) {
     case nines::DesignVerdict::feasible:
       if (d.objectives.empty()) return result.is_conclusive ? "the cheapest" : "undecided";
+      if (find_objective_missed_on_some_event(d.estimates) != nullptr)
+        return "passes, but misses on a rare event";
       return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
     case nines::DesignVerdict::infeasible:
       if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason.english();
@@ -249,6 +260,7 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
     recovery_objectives.push_back("RPO " + format_number(*o.rpo_writes) + " writes");
   if (o.rpo_s) recovery_objectives.push_back("RPO " + format_duration(*o.rpo_s));
   if (!recovery_objectives.empty()) {
+    if (o.covers) recovery_objectives.emplace_back("on every covered event");
     out += fmt::format("  objective: {2}, with {0:.10g} % probability of no violation in {1}\n",
                        100.0 * study.plan_settings.required_share_of_lifetimes,
                        format_period(loaded.base_topology->topology->costs.asset_lifetime_s),
@@ -265,6 +277,22 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
                                  format_integer(result.total_runs), format_duration(elapsed_s),
                                  study.campaign.seed, tolerance));
   return out;
+}
+
+std::string missed_events_text(const Study& study, const PurchaseAnalysis& purchase,
+                               const AnsiStyle& style) {
+  const Localiser english(Language::english);
+  SummaryLines lines = missed_event_notes(english, purchase, [&](std::size_t d) {
+    return fmt::format("design {}, {}", d + 1,
+                       study.search ? english(join_steps(study.search->steps_by_design[d]))
+                                    : study.design_title(d));
+  });
+  if (lines.empty()) return {};
+  if (purchase.choice_for_every_event)
+    lines.push_back({lines.back().label, "write `covers: all` in objectives to require that"});
+  return fmt::format(
+      "Design {}, the {}, on the bad day:\n{}\n", *purchase.chosen_or_closest_design_index + 1,
+      purchase.chosen_index ? "choice" : "closest", summary_lines_text(lines, style));
 }
 
 std::string chosen_design_text(const Study& study, const PlanResult& result,
@@ -284,8 +312,10 @@ std::string chosen_design_text(const Study& study, const PlanResult& result,
       "{} a year{}", price_text(chosen.estimates, cost.value),
       cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
   if (result.is_conclusive) {
-    const char* const condition =
-        are_objectives_shown ? " that meets the objectives" : " that passes as modelled";
+    const char* const condition = !are_objectives_shown ? " that passes as modelled"
+                                  : find_objective_missed_on_some_event(chosen.estimates) != nullptr
+                                      ? " that meets the objectives in most years"
+                                      : " that meets the objectives";
     out += fmt::format("  the cheapest{}{}, with {:.10g} % confidence: {}\n",
                        study.search ? " finalist" : "", chosen.objectives.empty() ? "" : condition,
                        100.0 * study.plan_settings.confidence, price);
@@ -438,6 +468,7 @@ std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
   const Study& study = *loaded.study;
   const double lifetime_s = loaded.base_topology->topology->costs.asset_lifetime_s;
   return plan_header_text(loaded, result, style, elapsed_s) +
+         missed_events_text(study, purchase, style) +
          chosen_design_text(study, result, purchase, lifetime_s, style) +
          purchase_text(study, purchase, style) +
          designs_table_text(study, result, purchase, lifetime_s, style);

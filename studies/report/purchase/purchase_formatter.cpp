@@ -188,6 +188,8 @@ std::string PurchaseReportFormatter::measure_label(const std::string& key) const
       {"failed_requests_per_year", "failed requests a year"},
       {"lost_writes_per_year", "lost writes a year"},
       {"data_losses_per_year", "total data losses a year"},
+      {"permanent_losses_per_year", "permanent data losses a year"},
+      {"durability", "durability"},
       {"response_time_s", "response time"},
       {"request_availability", "request success rate"},
       {"requests", "request success rate"},

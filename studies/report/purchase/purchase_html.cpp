@@ -44,6 +44,8 @@ border-top:.6mm solid var(--ink);border-bottom:.25mm solid var(--rule)}
 .sheet .parts td,.sheet .parts th{padding-top:.45mm;padding-bottom:.45mm}
 .sheet .parts :is(td,th):last-child{padding-right:0}.sheet .parts p{text-align:right;margin:0}
 .sheet .parts tr:last-child td{font-weight:700;border-bottom:0}.sheet .parts table{margin:2mm 0 0}
+.sheet .incidents :is(td,th){padding-top:.45mm;padding-bottom:.45mm}
+.sheet .incidents table{margin:2mm 0 0}.sheet .incidents th:first-child{color:var(--pick)}
 .sheet .charts{display:flex;flex-wrap:wrap;gap:0 10mm}
 .sheet .charts figure{flex:0 0 85mm;max-width:100%}
 .sheet figure.wide{max-width:none}.sheet figure.wide svg{max-height:170mm}
@@ -207,23 +209,25 @@ FirstPage make_first_page(const PurchaseReportFormatter& p, ChartInclusion chart
   const std::string question = escape_html(p.purchase.study_title);
   const PageBlock conclusion = conclusion_block(p);
   const PageBlock parts = parts_block(p);
+  const PageBlock incidents = incidents_block(p);
   const std::string signature = signature_html(p);
   const double titles_mm = 4.1 * std::ceil(displayed_width(subject) / 112) +
                            5.4 * std::ceil(displayed_width(question) / 84);
   const double foot_mm = signature.empty() ? 9.0 : 23.0;
-  FirstPage page = justify_conclusion(p, charts,
-                                      kPageHeight_mm - kHeightReserve_mm - titles_mm -
-                                          conclusion.height_mm - parts.height_mm - foot_mm);
+  FirstPage page =
+      justify_conclusion(p, charts,
+                         kPageHeight_mm - kHeightReserve_mm - titles_mm - conclusion.height_mm -
+                             parts.height_mm - incidents.height_mm - foot_mm);
   const std::string footer =
       p.is_single_design()
           ? i18n("Next pages: assumptions and sources, full results, how it was computed")
           : i18n("Next pages: assumptions and sources, all designs, causes, how it was computed");
-  page.html =
-      html_tag("section",
-               html_tag("p", subject, "for") + html_tag("p", question, "ask") + conclusion.html +
-                   parts.html + page.html + signature + html_tag("div", footer, "foot"),
-               "sheet") +
-      "\n";
+  page.html = html_tag("section",
+                       html_tag("p", subject, "for") + html_tag("p", question, "ask") +
+                           conclusion.html + parts.html + incidents.html + page.html + signature +
+                           html_tag("div", footer, "foot"),
+                       "sheet") +
+              "\n";
   return page;
 }
 

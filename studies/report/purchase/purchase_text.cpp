@@ -6,6 +6,7 @@
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -206,12 +207,17 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   if (!purchase.chosen_or_closest_design_index) return;
   if (purchase.chosen_index) {
     add_assumptions_json(plan, purchase.checked_assessment());
+    add_design_incidents_json(plan, purchase.checked_assessment());
     const std::string_view verdict = purchase.designs[*purchase.chosen_index].strict_verdict_name();
     plan["strict_verdict"] = verdict == "met" ? "met" : "not_shown";
   }
   if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
     const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;
     plan["chosen_with_typical_values"] = chosen ? Json(*chosen + 1) : Json(nullptr);
+  }
+  if (const auto& choice = purchase.choice_for_every_event) {
+    plan["chosen_for_every_event"] =
+        choice->chosen_index ? Json(*choice->chosen_index + 1) : Json(nullptr);
   }
   plan["lifetime_s"] = purchase.asset_lifetime_s;
   plan["currency"] = purchase.currency;

@@ -55,6 +55,12 @@ inline bool has_unseen_priced_write_losses(const LifetimeCosts& costs) {
   return !(costs.lost_writes.value > 0) && std::isinf(costs.lost_writes.high);
 }
 
+// Defined in incidents.cpp.
+/// Says on which events the best design misses an RTO or RPO, and which design does not.
+std::vector<std::string> missed_event_sentences(const PurchaseReportFormatter& p);
+/// Lists the incidents of the best design that matter, and its permanent losses.
+PageBlock incidents_block(const PurchaseReportFormatter& p);
+
 // Defined in parts_table.cpp.
 /// Lists the best design's parts with quantities and prices, and sums them up to the key figures.
 /// A long list is cut short, and then `all_parts_html` has all of it.

@@ -7,6 +7,7 @@
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/review/review_output.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -145,6 +146,31 @@ Json reviewed_change_schema(const Json& estimate) {
        {"problem", text("Why the changed topology is invalid")}});
 }
 
+Json missed_incident_json(const MissedIncident& missed) {
+  Json fixes = Json::array();
+  for (const auto& [change, fixed_count] : missed.fixes) {
+    Json fix = {{"id", change.id}, {"write", change.edit.english()}, {"fixes", fixed_count}};
+    add_price_json(change, fix);
+    fixes.push_back(std::move(fix));
+  }
+  return {{"incident", incident_label(Localiser(Language::english), *missed.verdict.worst)},
+          {"objective", key_of(missed.verdict.objective.kind)},
+          {"fixes", fixes}};
+}
+
+Json missed_incident_schema() {
+  const Json fix = object_schema_of(
+      {{"id", with_description(kStringType, "Identifies the change")},
+       {"write", with_description(kStringType, "What to write in the file")},
+       {"fixes", with_description(kUnsignedType, "How many of the missed incidents it fixes")}},
+      {{"price_per_year", price_schema()}});
+  return object_schema_of(
+      {{"incident", with_description(kStringType, "The incident in words, which may change")},
+       {"objective",
+        with_description(kStringType, "What it misses; durability: it loses data for good")},
+       {"fixes", with_description(array_schema_of(fix), "Best first")}});
+}
+
 }  // namespace
 
 std::string review_json(const Review& review, const ImportResult& imported,
@@ -175,6 +201,8 @@ std::string review_json(const Review& review, const ImportResult& imported,
     if (change.may_lack_rare_causes) entry["rare_causes_may_be_missing"] = true;
     json["data_changes"].push_back(std::move(entry));
   }
+  for (const MissedIncident& missed : review.missed_incidents)
+    json["missed_incidents"].push_back(missed_incident_json(missed));
   if (may_lack_rare_causes(review.original)) json["rare_causes_may_be_missing"] = true;
   add_assumptions_json(json, review.original);
   json["remains"] = Json::array();
@@ -208,6 +236,10 @@ std::string review_output_schema() {
           with_assumption_schemas(
               {{"stopped_by", {{"enum", {"time", "interrupt"}}}},
                {"rare_causes_may_be_missing", kBooleanType},
+               {"missed_incidents",
+                with_description(
+                    array_schema_of(missed_incident_schema()),
+                    "Topologies only: single events that miss an objective, worst first")},
                {"first_advice_changes_if",
                 with_description(
                     object_schema_of(

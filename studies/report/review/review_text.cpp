@@ -11,8 +11,10 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -56,6 +58,7 @@ class ReviewWriter {
     if (review_.entries.empty()) return text;
     for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
       text.advice.push_back(advice(*change));
+    add_missed_incidents(text.notes);
     if (const std::optional<RateReversal>& reversal = review_.rate_reversal) {
       text.notes.push_back(
           {i18n_("Order"), i18n_("The first advice rests on a guess. If {} is {} instead of {}, "
@@ -142,6 +145,9 @@ class ReviewWriter {
     if (!review_.is_complete) return {};
     const std::size_t count = changes_with(ChangeVerdict::advised).size();
     if (review_.changes.empty()) return i18n_("nines has no change to suggest");
+    if (count == 0 && std::ranges::any_of(review_.missed_incidents,
+                                          [](const auto& missed) { return !missed.fixes.empty(); }))
+      return i18n_("no change saves much of that, but see the bad day below");
     if (count == 0) {
       const bool is_certain = changes_with(ChangeVerdict::unclear).empty() &&
                               changes_with(ChangeVerdict::not_measured).empty();
@@ -227,6 +233,29 @@ class ReviewWriter {
       return needs_more_digits ? format_number(x) : format_two_significant_digits(x);
     };
     return i18n_(pattern, interval_label(), limit(e.low), limit(e.high));
+  }
+
+  void add_missed_incidents(std::vector<ReviewLine>& notes) const {
+    constexpr std::size_t kMaxIncidents = 4;
+    constexpr std::size_t kMaxFixes = 2;
+    std::vector<std::string> written;
+    for (const auto& [verdict, fixes] : first_n(review_.missed_incidents, kMaxIncidents)) {
+      notes.push_back({i18n_("Bad day"), verdict.objective.kind == ObjectiveKind::durability
+                                             ? i18n_("{} loses all data for good",
+                                                     incident_label(i18n_, *verdict.worst))
+                                             : objective_label(i18n_, verdict.objective) + " " +
+                                                   event_verdict_text(i18n_, verdict)});
+      if (fixes.empty())
+        notes.push_back({i18n_("fix"), i18n_("no single change that nines tried")});
+      for (const auto& [change, fixed_count] : first_n(fixes, kMaxFixes)) {
+        notes.push_back(
+            {i18n_("fix"), i18n_(change.title) + i18n_(". Price: {}", i18n_(change.price))});
+        if (!contains(written, change.id)) notes.push_back({i18n_("write"), i18n_(change.edit)});
+        written.push_back(change.id);
+      }
+    }
+    if (const std::size_t count = review_.missed_incidents.size(); count > kMaxIncidents)
+      notes.push_back({i18n_("Bad day"), i18n_("and {} more", count - kMaxIncidents)});
   }
 
   void add_caveats(std::vector<ReviewLine>& notes) const {

@@ -37,17 +37,19 @@ std::string group_data_loss_text(const GroupEstimates& g, const std::string& per
   if (l.write_loss_events_per_year.value > 0 || !l.has_write_rate) {
     out += labelled_line("incidents", format_rate(l.write_loss_events_per_year, period, style));
   }
+  // A very rare loss can lift the mean above the largest one that was recorded.
+  const auto mean_and_maximum = [&](const Estimate& mean, double maximum, const auto& format) {
+    return style.estimate_text(mean, format, "on average") +
+           (maximum < (1.0 - 1e-6) * mean.value ? "" : ", maximum " + format(maximum));
+  };
   if (l.writes_per_loss && l.has_write_rate) {
-    out +=
-        labelled_line("writes/incident",
-                      style.estimate_text(l.writes_per_loss->mean_s, format_number, "on average") +
-                          ", maximum " + format_number(l.max_writes_per_loss));
+    out += labelled_line("writes/incident", mean_and_maximum(l.writes_per_loss->mean_s,
+                                                             l.max_writes_per_loss, format_number));
   }
   if (l.recovery_point_s && l.recovery_point_s->mean_s.value > 0) {
     out += labelled_line(
         "recovery point",
-        style.estimate_text(l.recovery_point_s->mean_s, format_duration, "on average") +
-            ", maximum " + format_duration(l.max_recovery_point_s));
+        mean_and_maximum(l.recovery_point_s->mean_s, l.max_recovery_point_s, format_duration));
   }
   if (l.data_losses_per_year.value > 0) {
     out += labelled_line("total data loss",

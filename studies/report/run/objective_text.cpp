@@ -14,11 +14,13 @@ namespace {
 const char* objective_kind_label(const ObjectiveEstimate& o) {
   if (o.is_slo()) return "SLO";
   if (o.kind == ObjectiveKind::rto) return "RTO";
-  return o.kind == ObjectiveKind::experiments ? "experiments" : "RPO";
+  return o.is_rpo() ? "RPO" : key_of(o.kind);
 }
 
 std::string objective_requirement_text(const Objective& o) {
   if (o.kind == ObjectiveKind::experiments) return "hypothesis holds for " + o.subject;
+  if (o.kind == ObjectiveKind::durability)
+    return fmt::format("no permanent loss in {:.15g} % of years", 100.0 * o.target);
   const std::string prefix = o.subject.empty() ? "" : o.subject + ": ";
   if (o.kind == ObjectiveKind::requests)
     return fmt::format("{}{:.10g} % of requests succeed", prefix, 100.0 * o.target);
@@ -40,7 +42,7 @@ std::string objective_status_text(const ObjectiveEstimate& o, ObjectiveStatus st
                                   const char* period, const AnsiStyle& style) {
   if (status == ObjectiveStatus::met) {
     const double share = o.effective_met_probability().value;
-    if (share >= 1.0) return style.good("met");
+    if (share >= 1.0 || o.kind == ObjectiveKind::durability) return style.good("met");
     return style.good(
         fmt::format("met in {} {}s", share > 0.5 ? "most" : "the required share of", period));
   }
@@ -62,7 +64,7 @@ std::string objective_frequency_text(const ObjectiveEstimate& o, ObjectiveStatus
     return text +
            (*o.is_met_on_average ? "; the average meets the SLO" : "; the average misses the SLO");
   }
-  if ((o.kind != ObjectiveKind::rto && !o.is_rpo()) || met.low >= 1.0) return text;
+  if (!o.is_rto_or_rpo() || met.low >= 1.0) return text;
   return fmt::format("{}, violated in {}{} %", text, met.value < 1.0 ? "" : "less than ",
                      share_as_percent_digits(1.0 - (met.value < 1.0 ? met.value : met.low)));
 }
@@ -93,22 +95,23 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
   const char* const period = o.window_s ? "window" : "run";
   const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
   const bool is_doubtful = !is_shown(o, report.required_pass_fraction);
-  std::string out =
-      labelled_line(objective_kind_label(o),
-                    objective_requirement_text(o) + ": " +
-                        (is_missed_only_on_rare_events(o, report.required_pass_fraction)
-                             ? style.bad("MISSED on some events")
-                         : is_doubtful ? style.warning("NOT SHOWN")
-                                       : objective_status_text(o, status, period, style)));
+  std::string out = labelled_line(
+      objective_kind_label(o),
+      objective_requirement_text(o) + ": " +
+          (is_missed_on_some_event(o) && o.met_probability.value >= report.required_pass_fraction
+               ? style.bad("MISSED on some events")
+           : is_doubtful ? style.warning("NOT SHOWN")
+                         : objective_status_text(o, status, period, style)));
   if (is_doubtful) {
     out += labelled_line("", not_shown_reason(Localiser(Language::english), report.estimates, o,
                                               report.required_pass_fraction));
   }
   if (status == ObjectiveStatus::missed_by_requests)
     out += labelled_line("", "failed requests count unless the service sets serves_at_least");
+  if (o.kind == ObjectiveKind::durability) return out;
   out += labelled_line("", objective_frequency_text(o, status, period, style));
   if (o.event_verdict && !(is_doubtful && o.event_verdict->status == EventVerdict::Status::met))
-    out += labelled_line("", event_verdict_text(Localiser(Language::english), o));
+    out += labelled_line("", event_verdict_text(Localiser(Language::english), *o.event_verdict));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
   return out;
 }

@@ -12,7 +12,7 @@
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
-#include "studies/report/run/incident_output.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 namespace nines::report {
 namespace {

@@ -12,9 +12,9 @@
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/cause_phrases.hpp"
-#include "studies/report/run/incident_output.hpp"
 #include "studies/report/run/text_sections.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/incident_output.hpp"
 #include "studies/report/summary/summary.hpp"
 
 namespace nines::report {
@@ -612,7 +612,8 @@ std::string report_text(const RunReportData& unscaled, const AnsiStyle& style, d
     if (until_first_outage && s.parent_service_index)
       continue;  // skip request classes, since a run ends at the first top-level outage
     if (few_services || until_first_outage || (few_top_level && is_top_level(s))) {
-      out += "\n" + service_or_class_text(report, s, style) + incident_details_text(s, style);
+      out +=
+          "\n" + service_or_class_text(report, s, style) + incident_details_text(s, basis, style);
     } else {
       in_table.push_back(&s);
     }

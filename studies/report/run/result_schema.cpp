@@ -6,9 +6,9 @@
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/backtest_output.hpp"
-#include "studies/report/run/incident_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 namespace nines::report {
 namespace {

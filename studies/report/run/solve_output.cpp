@@ -128,6 +128,8 @@ std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& r
   if (objectives.rpo_writes || objectives.rpo_s) {
     omissions.push_back("whether the RPO is met: use `nines run`");
   }
+  if (objectives.durability)
+    omissions.emplace_back("whether the durability is met: use `nines run`");
   return omissions;
 }
 

@@ -4,11 +4,18 @@
 #include "studies/report/study/config_comparison.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 namespace nines::report {
 namespace {
 
 Json strict_verdict_schema() { return {{"enum", {"met", "missed", "not_shown"}}}; }
+
+Json with_verdict_schemas(Json design) {
+  design["strict_verdicts"] =
+      with_description(map_schema_of(strict_verdict_schema()), "By objective, as in `nines run`");
+  return with_design_incident_schemas(with_assumption_schemas(std::move(design)));
+}
 
 /// Adds the "estimates" and "differences" lists to the schema properties of a design.
 Json with_estimate_list_schemas(Json design) {
@@ -78,7 +85,7 @@ Json search_schema(const Json& design_number) {
 }  // namespace
 
 std::string compare_output_schema() {
-  Json optional_in_design = with_assumption_schemas(design_origin_schemas());
+  Json optional_in_design = with_verdict_schemas(design_origin_schemas());
   optional_in_design["problem"] = kStringType;
   const Json design =
       object_schema_of(with_estimate_list_schemas({{"name", kStringType}}), optional_in_design);
@@ -103,11 +110,9 @@ std::string study_export_schema() {
            {"levels", map_schema_of({{"type", Json::array({"string", "null"})}})},
            {"complete", kBooleanType},
            {"runs", kUnsignedType}}),
-      with_assumption_schemas(
+      with_verdict_schemas(
           {{"problem", kStringType},
            {"simulator", kStringType},
-           {"strict_verdicts", with_description(map_schema_of(strict_verdict_schema()),
-                                                "By objective, as in `nines run`")},
            {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}}));
   const Json required = {{"seed", kUnsignedType},
                          {"confidence", kNumberType},
@@ -189,6 +194,9 @@ std::string plan_output_schema() {
                         "Whether the chosen design is shown to meet the objectives")},
       {"chosen_with_typical_values",
        with_description(chosen, "Design chosen with typical values in place of ideal defaults")},
+      {"chosen_for_every_event", with_description(chosen,
+                                                  "If the chosen design misses an RTO or RPO on "
+                                                  "some event: the cheapest design that does not")},
       {"spofs", with_description(array_schema_of(kStringType),
                                  "Single points of failure of the chosen design")},
       {"search", search_schema(chosen)},
@@ -198,7 +206,8 @@ std::string plan_output_schema() {
                                   "chosen when one input is changed")}};
   return schema_document_text(
       "result of nines plan",
-      command_output_schema("plan", required, with_assumption_schemas(optional)));
+      command_output_schema("plan", required,
+                            with_design_incident_schemas(with_assumption_schemas(optional))));
 }
 
 std::string trace_output_schema() {

@@ -7,7 +7,9 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/markdown.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/review/import_summary.hpp"
+#include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
@@ -46,7 +48,8 @@ std::string headline_markdown(const ComparedDesign& design) {
   return fmt::format("**Downtime of {}: {} {}** ({} → {} nines){}\n\n",
                      markdown_code_span(largest->service), before_and_after_text(*largest, basis),
                      basis.label(), nines(largest->baseline), nines(largest->alternative),
-                     largest->is_significant() ? "" : "; no significant difference");
+                     largest->is_significant() ? permanent_loss_remark(design, *largest)
+                                               : "; no significant difference");
 }
 
 /// With two pods of everything there is hardly any downtime, so an import leads with failed
@@ -94,6 +97,28 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
   return out + "\n";
 }
 
+/// Only objectives about the rare day count. The others follow from the yearly figures.
+std::vector<CheckFinding> find_newly_missed_objectives(const ComparedDesign& baseline,
+                                                       const ComparedDesign& design) {
+  const auto is_missed = [](const ObjectiveEstimate& o) {
+    return o.kind == ObjectiveKind::durability ? is_failing_status(objective_status(o))
+                                               : o.must_cover_events && is_missed_on_some_event(o);
+  };
+  const Localiser english(Language::english);
+  std::vector<CheckFinding> found;
+  for (const ObjectiveEstimate& o : design.estimates.objectives) {
+    const auto was_missed = [&](const ObjectiveEstimate& before) {
+      return before.kind == o.kind && before.subject == o.subject && is_missed(before);
+    };
+    if (!is_missed(o) || std::ranges::any_of(baseline.estimates.objectives, was_missed)) continue;
+    found.push_back({"objective:" + key_with_subject(o),
+                     fmt::format("in {}, {} is {}", markdown_code_span(design.name),
+                                 objective_label(english, o),
+                                 escape_markdown(short_verdict_text(english, o)))});
+  }
+  return found;
+}
+
 std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
                                            const ComparedDesign& design, const DesignOrigin& origin,
                                            double tolerance) {
@@ -126,6 +151,7 @@ std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
                      fmt::format("in {}, {} loses its data for good {}", name,
                                  markdown_code_span(changes.service), when)});
   }
+  if (tolerance < kNever) append(found, find_newly_missed_objectives(baseline, design));
   return found;
 }
 
@@ -203,6 +229,7 @@ std::string comparison_markdown(const Comparison& comparison,
     out += headline_and_causes_markdown(baseline, design, origins[i]);
     out += table_markdown(baseline, design, campaign.confidence);
   }
+  out += incident_changes_markdown(comparison);
   for (const ComparedDesign& design : comparison.designs) {
     const std::string assumed = assumed_text(Localiser(Language::english), design.estimates);
     if (assumed.empty()) continue;

@@ -5,8 +5,11 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -50,6 +53,24 @@ AssumptionList unchecked_in_any_design(const StudyEstimates& estimates) {
   return all;
 }
 
+SummaryLines incident_caveats(const Study& study, const StudyEstimates& estimates) {
+  if (study.campaign.has_legacy_assessment)
+    return {{"Incidents", "none in a store of an earlier release; run the study in a new store"}};
+  const Localiser english(Language::english);
+  std::size_t count = 0;
+  std::string example;
+  for (const EstimatedDesign& design : estimates.designs) {
+    const ObjectiveEstimate* const missed = find_objective_missed_on_some_event(design.estimates);
+    if (missed == nullptr || ++count > 1) continue;
+    example = fmt::format("design {}: {} {}", design.index + 1, objective_label(english, *missed),
+                          event_verdict_text(english, *missed->event_verdict));
+  }
+  if (count == 0) return {};
+  return {{"Incidents",
+           count > 1 ? fmt::format("in {} designs, such as {}", count, example) : example,
+           SummaryTone::bad}};
+}
+
 }  // namespace
 
 SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& estimates) {
@@ -78,13 +99,15 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
   }
   if (const std::string text = checked_assumptions_text(estimates); !text.empty())
     lines.push_back({"Assumed", text, SummaryTone::warning});
+  append(lines, incident_caveats(*loaded.study, estimates));
   const auto not_shown = std::ranges::count_if(designs, [](const EstimatedDesign& design) {
     return find_objective_not_shown(design.estimates) != nullptr;
   });
   if (not_shown > 0) {
     lines.push_back(
         {"NOT SHOWN",
-         fmt::format("an objective rests on these assumptions in {} of {}", not_shown, total),
+         fmt::format("an objective rests on an assumption or on too few runs in {} of {}",
+                     not_shown, total),
          SummaryTone::bad});
   }
   return lines;

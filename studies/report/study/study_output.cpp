@@ -16,6 +16,7 @@
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/study/incident_changes.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -43,6 +44,11 @@ Json variance_reduction_json(const DesignDifference& d) {
   return d.variance_reduction.value_or(std::nan(""));
 }
 
+void add_strict_verdicts_json(Json& design_json, const Estimates& estimates) {
+  for (const ObjectiveEstimate& o : estimates.objectives)
+    design_json["strict_verdicts"][key_with_subject(o)] = strict_verdict_name(o);
+}
+
 /// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
 /// measures that it selects are included.
 void add_estimate_lists(Json& json, const Assessment& estimates,
@@ -54,6 +60,7 @@ void add_estimate_lists(Json& json, const Assessment& estimates,
   for (const NamedEstimate& f :
        study != nullptr ? rows_to_export(*study, estimates) : flatten_estimates(estimates))
     json["estimates"].push_back(to_row(f).to_json());
+  add_design_incidents_json(json, estimates);
   json["differences"] = Json::array();
   for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
     Row row = to_row(f, "service")
@@ -334,8 +341,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
                                                                                 : Json("runs");
     add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
     if (design.runs > 0) add_assumptions_json(entry, design.estimates);
-    for (const ObjectiveEstimate& o : design.estimates.objectives)
-      entry["strict_verdicts"][key_with_subject(o)] = strict_verdict_name(o);
+    add_strict_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   return json.dump(2) + "\n";
@@ -555,7 +561,8 @@ std::string comparison_text(const Comparison& comparison,
           {design.name,
            (d.service.empty() ? "" : d.service + ", ") + formatter.measure_name(d.measure),
            formatter.signed_value_text(d.measure, d.difference.value),
-           formatter.interval_text(d.measure, d.difference), significance_text(d)});
+           formatter.interval_text(d.measure, d.difference),
+           significance_text(d) + permanent_loss_remark(design, d)});
     }
   }
   out += table.render(style, 2) + undersampling_footnote(comparison.designs, "", style) + "\n";
@@ -598,6 +605,7 @@ std::string comparison_json(const Comparison& comparison,
     Json entry = {{"name", design.name}};
     add_estimate_lists(entry, design.estimates, design.differences, nullptr);
     add_assumptions_json(entry, design.estimates);
+    add_strict_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   add_skipped();

@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -166,11 +167,14 @@ AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEs
                                   double required_share) {
   AssumptionList behind;
   if (objective.has_too_few_runs || is_shown(objective, required_share)) return behind;
+  if (is_open_on_covered_events(objective) &&
+      !(objective.event_verdict && objective.event_verdict->needs_typical_values))
+    return behind;
   const bool is_measured = is_missed_with_typical_values(objective, required_share);
   if (!is_measured && !objective.has_unsimulated_violations)
     return assumptions_with_typical_values(estimates);
   for (const CheckedAssumption& a : estimates.assumption_effects.assumptions) {
-    const bool hides_growth = objective.is_rpo() ? a.hides_losses : a.hides_outages;
+    const bool hides_growth = objective.is_about_data() ? a.hides_losses : a.hides_outages;
     if (is_measured ? hides_growth : hides_violations_of(a, objective)) behind.push_back(&a);
   }
   return behind;
@@ -179,6 +183,13 @@ AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEs
 std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
                              const ObjectiveEstimate& objective, double required_share) {
   if (objective.has_too_few_runs) return i18n("too few runs were simulated");
+  if (is_open_on_covered_events(objective)) {
+    const std::optional<EventVerdict>& events = objective.event_verdict;
+    if (!events || !events->worst) return i18n("too few single events were simulated");
+    const std::string event = incident_label(i18n, *events->worst);
+    return events->needs_typical_values ? i18n("with typical values, {} misses it", event)
+                                        : i18n("{} misses it in about one case of ten", event);
+  }
   if (objective.has_unchecked_assumptions && !objective.has_unsimulated_violations &&
       !is_missed_with_typical_values(objective, required_share))
     return i18n("the assumptions are not checked");

@@ -314,12 +314,13 @@ SummaryLines warning_lines(const SummaryContext& context) {
   return lines;
 }
 
-SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
+std::vector<std::string> particular_unmodelled_risks(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const Topology& topology = context.report.topology;
   const FailureModelOmissions blind_spots = find_failure_model_omissions(topology);
-  const ModelledEventKinds events = find_modelled_event_kinds(topology);
-  std::vector<std::string> risks{unmodelled_common_causes_text(context, blind_spots)};
+  std::vector<std::string> risks;
+  if (has_leaderless_writes(topology)) risks.push_back(i18n("overwritten concurrent updates"));
+  risks.push_back(unmodelled_common_causes_text(context, blind_spots));
   if (!blind_spots.never_failing_infrastructure.empty()) {
     risks.push_back(
         i18n("failures of {}", i18n.join_names(blind_spots.never_failing_infrastructure)));
@@ -328,7 +329,15 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   if (blind_spots.has_no_replicated_data_loss) {
     risks.push_back(i18n("deletion or corruption that reaches all replicas"));
   }
-  if (has_leaderless_writes(topology)) risks.push_back(i18n("overwritten concurrent updates"));
+  std::erase(risks, "");
+  return risks;
+}
+
+SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const Topology& topology = context.report.topology;
+  const ModelledEventKinds events = find_modelled_event_kinds(topology);
+  std::vector<std::string> risks = particular_unmodelled_risks(context);
   // The author of a topology with any planned work has thought of the others; an import has not.
   if (context.is_import() || (!events.has_bad_releases && !events.has_maintenance)) {
     if (!events.has_maintenance) risks.push_back(i18n("maintenance"));
@@ -340,7 +349,6 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   };
   if (context.is_import() && std::ranges::none_of(topology.components, has_capacity))
     add_unique(risks, i18n("overload"));
-  std::erase(risks, "");
   if (risks.empty()) return {};
   const bool has_inner_list = std::ranges::any_of(risks, [](const std::string& risk) {
     return risk.find(',') != std::string::npos || risk.find(" and ") != std::string::npos;

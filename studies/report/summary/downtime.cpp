@@ -5,7 +5,9 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
@@ -13,6 +15,9 @@ namespace nines::report {
 namespace {
 
 constexpr std::size_t kMaxServicesInSummary = 8;
+// These keep the summary within its rows.
+constexpr std::size_t kMaxServicesInTerminal = 4;
+constexpr std::size_t kMaxServiceRowsInTerminal = 7;
 
 /// Formats nines to one decimal, never rounding up to a whole number: 3.96 becomes "3.9".
 std::string nines_text(double unavailability) {
@@ -165,9 +170,12 @@ SummaryLines availability_lines(const SummaryContext& context, const ServiceEsti
                      {requests, input_uncertainty_summary(context, s)}};
   if (!context.is_import()) {
     lines.push_back(
-        {availability, i18n("counting full outages only, ") + availability_summary(context, s)});
+        {.label = availability,
+         .text = i18n("counting full outages only, ") + availability_summary(context, s),
+         .place = TerminalPlace::elsewhere});
   }
-  if (failed_requests_exceed_downtime(s)) lines.push_back(downtime);
+  // The requests are the headline, so this figure is not called downtime.
+  if (failed_requests_exceed_downtime(s)) lines.push_back({i18n("Full outages"), downtime.text});
   return lines;
 }
 
@@ -197,8 +205,15 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
     const bool is_listed = std::ranges::any_of(losses, [&](const auto& entry) {
       return entry.second.storage_group_names == loss.storage_group_names;
     });
-    if (!loss.storage_group_names.empty() && !is_listed)
-      losses.emplace_back(s->name, std::move(loss));
+    if (loss.storage_group_names.empty() || is_listed) continue;
+    // The line on durability gives the losses that no backup survives.
+    const double permanent = s->permanent_losses_per_year.value_or(Estimate{}).value;
+    for (auto* const count : {&loss.data_losses_per_year, &loss.write_loss_events_per_year}) {
+      const bool is_counted =
+          count == &loss.write_loss_events_per_year && loss.lost_writes_per_year;
+      if (*count && !is_counted && permanent > 0.8 * (*count)->value) count->reset();
+    }
+    losses.emplace_back(s->name, std::move(loss));
   }
   const std::string label = context.i18n("Lost writes");
   if (losses.empty()) {
@@ -208,7 +223,7 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
                          ? context.i18n(
                                "none to failures, but concurrent updates may overwrite each other")
                          : context.i18n("none: no group in this model can lose writes"),
-             .dispensability = 2}};
+             .place = TerminalPlace::elsewhere}};
   }
   sort_stably(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
@@ -216,16 +231,31 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   });
   SummaryLines lines;
   for (const auto& [service, loss] : first_n(losses, kMaxLines)) {
+    const std::string text = data_loss_text(context.i18n, context.estimates.rate_basis, loss);
+    if (text.empty()) continue;
     lines.push_back(
-        {label,
-         (losses.size() > 1 ? service + ": " : "") +
-             data_loss_text(context.i18n, context.estimates.rate_basis, loss),
+        {label, losses.size() > 1 ? fmt::format("{}: {}", service, text) : text,
          loss.names_of_groups_with_losses.empty() ? SummaryTone::plain : SummaryTone::warning});
+    lines.back().dispensability = lines.size() > 1 ? 4 : 0;
   }
-  if (losses.size() > kMaxLines) {
+  if (losses.size() > kMaxLines && !lines.empty()) {
     lines.back().text += context.i18n("; other services with data: {}", losses.size() - kMaxLines);
   }
   return lines;
+}
+
+SummaryLines durability_lines(const SummaryContext& context) {
+  const ServiceEstimates* const service = least_durable_service(context.estimates);
+  // The verdict on a durability objective has the figure.
+  if (service == nullptr || service->permanent_losses_per_year->high == 0 ||
+      context.report.campaign.measure_options.objectives.durability)
+    return {};
+  const bool was_seen = service->permanent_losses_per_year->value > 0;
+  if (!was_seen && service->durability_nines->low < 1) return {};  // too few runs to say anything
+  return {{.label = context.i18n("Durability"),
+           .text = permanent_loss_sentence(context, *service),
+           .tone = was_seen ? SummaryTone::warning : SummaryTone::plain,
+           .dispensability = was_seen ? 0 : 4}};
 }
 
 /// Returns a line on outages that end without a repair (as by failover), the longest of each kind.
@@ -241,8 +271,44 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
     return !seen.emplace(pause.component_name, pause.ended_by).second;
   });
   if (pauses.empty()) return {};
+  return {{.label = context.i18n("Recovery"),
+           .text = context.i18n("on average {}",
+                                join(describe_transient_outages(context.i18n, pauses, 2), "; ")),
+           .dispensability = 5}};
+}
+
+std::size_t count_missed_objectives(const SummaryContext& context, const ServiceEstimates& s) {
+  return static_cast<std::size_t>(
+      std::ranges::count(service_verdict_lines(context, s), SummaryTone::bad, &SummaryLine::tone));
+}
+
+/// A service needs a row for its downtime, and about two for each objective that it misses.
+std::size_t count_listed_services(const SummaryContext& context) {
+  if (!context.may_name_keys()) return kMaxServicesInSummary;
+  std::size_t count = 0;
+  std::size_t rows = 0;
+  for (const ServiceEstimates* const s :
+       first_n(context.top_level_services, kMaxServicesInTerminal)) {
+    rows += 1 + 2 * count_missed_objectives(context, *s);
+    if (count == 0 || rows <= kMaxServiceRowsInTerminal) ++count;
+  }
+  return count;
+}
+
+SummaryLine unlisted_services_line(const SummaryContext& context, std::size_t listed) {
+  const auto unlisted = std::span(context.top_level_services).subspan(listed);
+  std::vector<std::string> missing;
+  for (const ServiceEstimates* const s : unlisted) {
+    if (count_missed_objectives(context, *s) > 0) missing.push_back(s->name);
+  }
+  const Localiser& i18n = context.i18n;
+  const std::string count = format_integer(unlisted.size());
+  if (missing.empty())
+    return {"…", i18n("services that are at least as available, not shown: {}", count)};
   return {
-      {context.i18n("Recovery"), join(describe_transient_outages(context.i18n, pauses, 2), "; ")}};
+      "…",
+      i18n("services not shown: {}; an objective is MISSED by {}", count, i18n.join_names(missing)),
+      SummaryTone::bad};
 }
 
 SummaryLines recovery_and_cost_lines(const SummaryContext& context) {
@@ -263,6 +329,17 @@ std::string mean_downtime_text(const Localiser& i18n, const Estimate& downtime_s
              : i18n.duration_within(downtime_s.value, downtime_s.low, downtime_s.high);
 }
 
+std::string permanent_loss_sentence(const SummaryContext& context,
+                                    const ServiceEstimates& service) {
+  const Localiser& i18n = context.i18n;
+  if (service.permanent_losses_per_year->high == 0)
+    return i18n("no modelled event destroys all copies");
+  const std::string text = permanent_loss_text(i18n, service, context.estimates.rate_basis);
+  return context.top_level_services.size() > 1
+             ? i18n("{}: data lost for good {}", service.name, text)
+             : i18n("data lost for good {}", text);
+}
+
 SummaryLines single_service_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const ServiceEstimates& s = *context.top_level_services.front();
@@ -274,8 +351,9 @@ SummaryLines single_service_lines(const SummaryContext& context) {
     outages.insert(
         0, frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; ");
   }
-  lines.push_back({.label = i18n("Outages"), .text = outages, .dispensability = 1});
+  lines.push_back({.label = i18n("Outages"), .text = outages, .dispensability = 2});
   append(lines, data_loss_lines(context));
+  append(lines, durability_lines(context));
   lines.push_back({i18n("Causes"), causes_text(context, s)});
   append(lines, recovery_and_cost_lines(context));
   erase_empty_lines(lines);
@@ -285,7 +363,7 @@ SummaryLines single_service_lines(const SummaryContext& context) {
 SummaryLines per_service_lines(const SummaryContext& context) {
   constexpr std::size_t kMaxLabelWidth = 20;
   const Localiser& i18n = context.i18n;
-  const auto services = first_n(context.top_level_services, kMaxServicesInSummary);
+  const auto services = first_n(context.top_level_services, count_listed_services(context));
   // Long names often differ only at the end, so they get a line of their own instead of a label.
   const bool has_headings = context.is_import() || std::ranges::any_of(services, [](const auto* s) {
                               return display_width(s->name) > kMaxLabelWidth;
@@ -293,7 +371,10 @@ SummaryLines per_service_lines(const SummaryContext& context) {
   SummaryLines lines;
   for (const ServiceEstimates* const s : services) {
     SummaryLines block = availability_lines(context, *s);
-    block.push_back({i18n("Causes"), causes_text(context, *s)});
+    if (!context.leads_with_requests(*s)) block.front().dispensability = 7;  // the downtime says it
+    block.push_back({.label = i18n("Causes"),
+                     .text = causes_text(context, *s),
+                     .dispensability = s == services.front() ? 2 : 4});
     append(block, service_verdict_lines(context, *s));
     erase_empty_lines(block);
     for (SummaryLine& line : block) line.is_downtime_caveat = false;  // it is of one service only
@@ -305,12 +386,10 @@ SummaryLines per_service_lines(const SummaryContext& context) {
     append(lines, block);
   }
   const std::size_t block_lines = lines.size();
-  if (context.top_level_services.size() > kMaxServicesInSummary) {
-    lines.push_back(
-        {"…", i18n("services that are at least as available, not shown: {}",
-                   format_integer(context.top_level_services.size() - kMaxServicesInSummary))});
-  }
+  if (context.top_level_services.size() > services.size())
+    lines.push_back(unlisted_services_line(context, services.size()));
   append(lines, data_loss_lines(context));
+  append(lines, durability_lines(context));
   append(lines, recovery_and_cost_lines(context));
   if (has_headings && lines.size() > block_lines) lines[block_lines].starts_section = true;
   return lines;

@@ -49,18 +49,6 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
               count == "1" ? "" : "s");
 }
 
-std::string total_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
-                            const ServiceDataLoss& loss, const std::string& groups) {
-  const double total = loss.data_losses_per_year->value;
-  const std::string frequency = frequency_text(i18n, basis, total);
-  const Estimate unrecoverable = loss.unrecoverable_losses_per_year.value_or(Estimate{});
-  if (!(unrecoverable.value > 0)) return i18n("{} loses all replicas {}", groups, frequency);
-  if (unrecoverable.high >= loss.data_losses_per_year->low && unrecoverable.value > 0.8 * total)
-    return i18n("{} loses all replicas and backups {}", groups, frequency);
-  return i18n("{} loses all replicas {}, and all backups too {}", groups, frequency,
-              frequency_text(i18n, basis, unrecoverable.value));
-}
-
 /// Returns "a", "a or b", "a, b or c", or "a, b or one of 5 others".
 std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& names) {
   if (names.size() == 1) return names.front();
@@ -78,8 +66,14 @@ std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& bas
     return with_per_year_or_run_suffix(i18n, basis,
                                        times == "1" ? i18n("once") : i18n("{} times", times));
   }
-  if (count < 1e-9) return i18n("less than once in a billion years");
-  return i18n("once in {} years", format_two_significant_digits(1.0 / count));
+  if (count < 1e-15) return i18n("practically never");
+  const std::string years = format_two_significant_digits(1.0 / count);
+  for (const auto& [unit, pattern] : {std::pair(1e12, "once in {0} trillion years"),
+                                      std::pair(1e9, "once in {0} billion years")}) {
+    if (count * unit <= 1)
+      return i18n(pattern, format_two_significant_digits(1.0 / count / unit), years);
+  }
+  return i18n("once in {} years", years);
 }
 
 std::vector<std::string> describe_transient_outages(const Localiser& i18n,
@@ -135,7 +129,8 @@ std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& bas
   if (loss.write_loss_events_per_year && loss.write_loss_events_per_year->value > 0)
     parts.push_back(lost_writes_text(i18n, basis, loss, groups));
   if (loss.data_losses_per_year && loss.data_losses_per_year->value > 0) {
-    parts.push_back(total_loss_text(i18n, basis, loss, groups));
+    parts.push_back(i18n("{} loses all replicas {}", groups,
+                         frequency_text(i18n, basis, loss.data_losses_per_year->value)));
   }
   if (loss.lacks_write_rate()) parts.push_back(no_write_rate_note);
   return join(parts, "; ");

@@ -5,7 +5,8 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/objectives.hpp"
+#include "studies/incidents/changes.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/findings.hpp"
@@ -17,6 +18,19 @@ namespace {
 constexpr double kMaxDurabilityNines = 15.0;
 // A bad value is mentioned only if it exceeds the typical one by this factor.
 constexpr double kNotableBadRatio = 1.2;
+constexpr double kNotablePermanentShare = 0.01;
+constexpr double kNotableYearlyShare = 0.05;
+// A rarer combination is mentioned only if it loses data for good.
+constexpr double kMinNotableFrequency_per_year = 1e-6;
+constexpr std::size_t kMaxIncidentLabelWidth = 44;
+
+/// Returns `site-*` for `site-a` and `site-b`, or nothing if the names have no such prefix.
+std::optional<std::string> common_name_pattern(const std::vector<std::string>& names) {
+  const std::string prefix = names.front().substr(0, names.front().rfind('-') + 1);
+  const auto has_prefix = [&](const std::string& name) { return name.starts_with(prefix); };
+  if (names.size() < 2 || prefix.empty() || !std::ranges::all_of(names, has_prefix)) return {};
+  return prefix + "*";
+}
 
 std::string incident_event_label(const Localiser& i18n, const IncidentEvent& event) {
   const std::string times = event.count > 1 ? fmt::format("{} × ", event.count) : "";
@@ -29,6 +43,7 @@ std::string incident_event_label(const Localiser& i18n, const IncidentEvent& eve
   names.reserve(by_pattern.size());
   for (const auto& [pattern, members] : by_pattern)
     names.push_back(strip_failure_domain_prefix(members.size() > 1 ? pattern : members.front()));
+  if (const auto pattern = common_name_pattern(names)) names = {*pattern};
   return times + join(first_n(names, 2), "/") + (names.size() > 2 ? "/… " : " ") +
          failure_mode_word(i18n, event.cause.detail);
 }
@@ -46,19 +61,113 @@ std::string typical_and_bad_text(const Localiser& i18n, const TypicalAndBad& tim
              : typical;
 }
 
+std::string incident_outage_text(const Localiser& i18n, const Incident& row) {
+  if (row.outage_s.bad > 0) return typical_and_bad_text(i18n, row.outage_s);
+  if (row.outages_per_year > 0) {
+    return i18n("{} in {} of cases",
+                i18n.rough_duration(row.downtime_per_year_s / row.outages_per_year),
+                i18n.rounded_percent(row.outages_per_year / row.per_year.value));
+  }
+  // A combination that loses data may come during an outage, which counts for its first failures.
+  return row.is_combination() ? "-" : "0";
+}
+
 std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
   if (row.permanent_share > 1.0 - kToleratedMissShare) return i18n("all, for good");
-  if (row.permanent_share > kToleratedMissShare)
+  if (row.permanent_share >= kNotablePermanentShare)
     return i18n("all, in {} of cases", i18n.rounded_percent(row.permanent_share));
   if (row.recovery_point_s.bad > 0)
     return i18n("{} of writes", typical_and_bad_text(i18n, row.recovery_point_s));
-  return row.lost_writes_per_year > 0 || row.permanent_losses_per_year > 0 ? i18n("seldom")
-                                                                           : i18n("none");
+  if (row.permanent_losses_per_year > 0) {
+    return i18n("all, in {} of cases",
+                i18n.rounded_percent(row.permanent_losses_per_year / row.per_year.value));
+  }
+  return row.lost_writes_per_year > 0 ? i18n("rarely") : i18n("none");
+}
+
+bool misses_some_objective(const Incident& row) {
+  return row.is_covered && std::ranges::any_of(row.miss_shares, [](const auto& share) {
+           return share.second.low > kToleratedMissShare;
+         });
+}
+
+/// An incident with the services that it harms.
+struct SharedIncident {
+  const Incident* worst = nullptr;    ///< as the service that is hit worst sees it
+  const Incident* longest = nullptr;  ///< as the service that is down longest does
+  std::string service;
+  std::size_t service_count = 0;
+  double largest_yearly_share = 0.0;
+  bool is_named_by_verdict = false;
+};
+
+double largest_yearly_share(const IncidentTable& table, const Incident& row) {
+  double largest = 0.0;
+  for (const auto part : {&Incident::downtime_per_year_s, &Incident::lost_writes_per_year,
+                          &Incident::permanent_losses_per_year}) {
+    double total = 0.0;
+    for (const Incident& other : table.rows) total += other.*part;
+    if (total > 0) largest = std::max(largest, row.*part / total);
+  }
+  return largest;
+}
+
+std::vector<SharedIncident> incidents_of_services(const Localiser& i18n, const Estimates& estimates,
+                                                  const std::string& service) {
+  std::map<std::string, SharedIncident> by_label;
+  for (const ServiceEstimates& s : estimates.services) {
+    if (!s.incidents || (!service.empty() && s.name != service)) continue;
+    for (const Incident& row : s.incidents->rows) {
+      if (row.is_combination() && row.per_year.value < kMinNotableFrequency_per_year &&
+          !row.loses_data_for_good())
+        continue;
+      const auto names_it = [&](const ObjectiveEstimate& o) {
+        return o.event_verdict && o.event_verdict->worst &&
+               o.event_verdict->objective.subject == s.name &&
+               !o.event_verdict->needs_typical_values &&
+               is_same_incident(*o.event_verdict->worst, row);
+      };
+      SharedIncident& shared = by_label[incident_label(i18n, row)];
+      if (shared.worst == nullptr || row.severity() > shared.worst->severity()) {
+        shared.worst = &row;
+        shared.service = s.name;
+      }
+      if (shared.longest == nullptr || row.outage_s.bad > shared.longest->outage_s.bad)
+        shared.longest = &row;
+      ++shared.service_count;
+      shared.largest_yearly_share =
+          std::max(shared.largest_yearly_share, largest_yearly_share(*s.incidents, row));
+      shared.is_named_by_verdict |= std::ranges::any_of(estimates.objectives, names_it);
+    }
+  }
+  std::vector<SharedIncident> all;
+  all.reserve(by_label.size());
+  for (auto& [label, shared] : by_label) all.push_back(std::move(shared));
+  return all;
+}
+
+std::string event_harm_text(const Localiser& i18n, const EventVerdict& verdict) {
+  const Incident& row = *verdict.worst;
+  const bool is_rpo = verdict.objective.is_rpo();
+  if (is_rpo && row.loses_data_for_good()) return i18n("all data lost for good");
+  if (verdict.objective.kind == ObjectiveKind::rpo_writes && verdict.objective.target > 0) {
+    return i18n("loses {} writes on average",
+                format_two_significant_digits(row.lost_writes_per_year / row.per_year.value));
+  }
+  const TypicalAndBad& time_s = is_rpo ? row.recovery_point_s : row.outage_s;
+  if (row.miss_shares.at(verdict.objective.kind).value > 0.5) {
+    const std::string typical = incident_time_text(i18n, time_s.typical);
+    return is_rpo ? i18n("loses the last {}", typical) : i18n("down for {}", typical);
+  }
+  const std::string bad = incident_time_text(i18n, time_s.bad);
+  return is_rpo ? i18n("1 in 10 loses {} or more", bad) : i18n("1 in 10 lasts {} or more", bad);
 }
 
 }  // namespace
 
 std::string incident_label(const Localiser& i18n, const Incident& incident) {
+  if (incident.role == IncidentRole::bad_release)
+    return i18n("bad version in '{}'", incident.events.front().cause.subject);
   const std::string events = join(incident.events, " + ", [&](const IncidentEvent& event) {
     return incident_event_label(i18n, event);
   });
@@ -67,68 +176,121 @@ std::string incident_label(const Localiser& i18n, const Incident& incident) {
                                                   : events;
 }
 
-std::vector<std::string> incident_table_lines(const Localiser& i18n,
-                                              const std::vector<Incident>& rows) {
-  std::vector<std::array<std::string, 4>> cells{
-      {i18n("If"), i18n("How often"), i18n("Down for (1 in 10)"), i18n("Data lost")}};
-  for (const Incident& row : rows) {
-    const bool is_seldom_down = row.outage_s.bad == 0 && row.downtime_per_year_s > 0;
-    cells.push_back({incident_label(i18n, row), frequency_text(i18n, {}, row.per_year.value),
-                     is_seldom_down ? i18n("seldom") : typical_and_bad_text(i18n, row.outage_s),
-                     incident_loss_text(i18n, row)});
-  }
-  std::vector<std::string> lines(cells.size());
-  for (std::size_t column = 0, width = 0; column < cells.front().size(); ++column) {
+IncidentCells incident_headings(const Localiser& i18n) {
+  return {i18n("If"), i18n("How often"), i18n("Down for (1 in 10)"), i18n("Data lost")};
+}
+
+IncidentCells incident_cells(const Localiser& i18n, const Incident& row) {
+  const std::string label = truncate_text(incident_label(i18n, row), kMaxIncidentLabelWidth);
+  return {row.is_covered ? label : i18n("{} (not covered)", label),
+          frequency_text(i18n, {}, row.per_year.value), incident_outage_text(i18n, row),
+          incident_loss_text(i18n, row)};
+}
+
+std::vector<std::string> aligned_incident_lines(const std::vector<IncidentCells>& rows) {
+  std::vector<std::string> lines(rows.size());
+  for (std::size_t column = 0, width = 0; column < IncidentCells().size(); ++column) {
     for (std::size_t i = 0; i < lines.size(); ++i)
-      lines[i] = pad_right(lines[i], width) + cells[i][column];
+      lines[i] = pad_right(lines[i], width) + rows[i][column];
     for (const std::string& line : lines) width = std::max(width, display_width(line) + 2);
   }
   return lines;
 }
 
-std::string event_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective) {
-  const auto& [status, worst] = *objective.event_verdict;
-  if (status == EventVerdict::Status::met) return i18n("met on every single event");
-  if (!worst) return i18n("NOT SHOWN for single events: too few were simulated");
-  const Estimate& share = worst->miss_shares.at(objective.kind);
-  const std::string event = incident_label(i18n, *worst);
+std::vector<std::string> incident_table_lines(const Localiser& i18n,
+                                              const std::vector<Incident>& rows) {
+  std::vector<IncidentCells> cells{incident_headings(i18n)};
+  for (const Incident& row : rows) cells.push_back(incident_cells(i18n, row));
+  return aligned_incident_lines(cells);
+}
+
+std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Estimates& estimates,
+                                               std::size_t max_count, const std::string& service) {
+  std::vector<SharedIncident> all = incidents_of_services(i18n, estimates, service);
+  sort_stably(all, std::greater<>(), [](const SharedIncident& i) { return i.worst->severity(); });
+  std::erase_if(all, [](const SharedIncident& i) {
+    return i.worst->outage_s.bad + i.worst->recovery_point_s.bad == 0 &&
+           !i.worst->loses_data_for_good() && !i.is_named_by_verdict &&
+           i.largest_yearly_share <= kNotableYearlyShare;
+  });
+  if (all.empty()) return {};
+  const Incident* const worst = all.front().worst;
+  const auto worst_single =
+      std::ranges::find_if(all, [](const SharedIncident& i) { return !i.worst->is_combination(); });
+  const Incident* const worst_event = worst_single == all.end() ? worst : worst_single->worst;
+  const auto importance = [&](const SharedIncident& i) {
+    return std::tuple(i.worst == worst, i.is_named_by_verdict, i.worst == worst_event,
+                      i.largest_yearly_share > kNotableYearlyShare ? i.largest_yearly_share : 0.0);
+  };
+  sort_stably(all, std::greater<>(), importance);
+  const bool has_several_services =
+      service.empty() && std::ranges::count_if(estimates.services, [](const ServiceEstimates& s) {
+                           return !s.parent_service_index;
+                         }) > 1;
+  std::vector<NotableIncident> notable;
+  for (const SharedIncident& i : first_n(all, max_count)) {
+    notable.push_back({i.worst, incident_cells(i18n, *i.worst), notable.size(),
+                       i.is_named_by_verdict || misses_some_objective(*i.worst)});
+    if (i.longest->outage_s.bad > 0)
+      notable.back().cells[2] = incident_outage_text(i18n, *i.longest);
+    if (has_several_services && i.service_count == 1)
+      notable.back().cells.front() += fmt::format(" ({})", truncate_text(i.service, 16));
+  }
+  sort_stably(notable, std::greater<>(),
+              [](const NotableIncident& i) { return i.incident->severity(); });
+  return notable;
+}
+
+std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdict) {
+  if (verdict.status == EventVerdict::Status::met) return i18n("met on each single event");
+  if (!verdict.worst) return i18n("NOT SHOWN for single events: too few were simulated");
+  const Estimate& share = verdict.worst->miss_shares.at(verdict.objective.kind);
+  const std::string event = incident_label(i18n, *verdict.worst);
   std::string text;
-  if (status == EventVerdict::Status::not_shown) {
+  if (verdict.status == EventVerdict::Status::missed) {
+    text = i18n("MISSED on {} ({} of cases): {}", event, i18n.rounded_percent(share.value),
+                event_harm_text(i18n, verdict));
+  } else if (verdict.needs_typical_values) {
+    return i18n("NOT SHOWN on {}: with typical values, {}", event, event_harm_text(i18n, verdict));
+  } else {
     text = i18n("NOT SHOWN on {}: {} to {} of cases miss it, and 10 % may", event,
                 i18n.rounded_percent(share.low), i18n.rounded_percent(share.high));
-  } else {
-    const TypicalAndBad& time_s = objective.is_rpo() ? worst->recovery_point_s : worst->outage_s;
-    const std::string time =
-        share.value > 0.5 ? incident_time_text(i18n, time_s.typical)
-                          : i18n("{} or more in 1 of 10", incident_time_text(i18n, time_s.bad));
-    const std::string harm = !objective.is_rpo() ? i18n("down for {}", time)
-                             : worst->permanent_share > kToleratedMissShare
-                                 ? i18n("all data lost for good")
-                                 : i18n("loses the last {}", time);
-    text = i18n("MISSED on {} ({} of cases): {}", event, i18n.rounded_percent(share.value), harm);
   }
-  if (!objective.is_rpo() && worst->is_decided_by_repair_distribution)
+  if (!verdict.objective.is_rpo() && verdict.worst->is_decided_by_repair_distribution)
     text += i18n("; the exponential repair time decides this");
+  if (verdict.other_miss_count > 0)
+    text += i18n("; also missed on {} more", verdict.other_miss_count);
   return text;
 }
 
-std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service) {
-  const Estimate& per_year = *service.permanent_losses_per_year;
-  if (per_year.high == 0) return i18n("no modelled event causes it");
-  const double nines = durability_nines(per_year.value > 0 ? per_year.value : per_year.high);
+std::string short_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective) {
+  const ObjectiveStatus status = objective_status(objective);
+  if (is_missed_on_some_event(objective)) return event_verdict_text(i18n, *objective.event_verdict);
+  if (is_failing_status(status)) return i18n("MISSED");
+  if (objective.event_verdict && objective.event_verdict->status != EventVerdict::Status::met)
+    return event_verdict_text(i18n, *objective.event_verdict);
+  if (!is_shown(objective)) return i18n("NOT SHOWN");
+  return status == ObjectiveStatus::met ? i18n("met") : i18n("MISSED on average");
+}
+
+std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service,
+                                const RateReportingPeriod& basis) {
+  const Estimate& count = *service.permanent_losses_per_year;
+  if (count.high == 0) return i18n("no modelled event causes it");
+  const double nines =
+      count.value > 0 ? service.durability_nines->value : service.durability_nines->low;
   const double shown = std::floor(10.0 * std::min(nines, kMaxDurabilityNines)) / 10.0;
-  if (per_year.value == 0)
-    return i18n("in no run; probably over {:.1f} nines of durability", shown);
-  std::string text = frequency_text(i18n, {}, per_year.value) +
+  if (count.value == 0) return i18n("in no run; probably over {:.1f} nines of durability", shown);
+  std::string text = frequency_text(i18n, basis, count.value) +
                      (nines > kMaxDurabilityNines ? i18n(", over 15 nines of durability")
                                                   : i18n(", {:.1f} nines of durability", shown));
   std::vector<Incident> rows =
       service.incidents ? service.incidents->rows : std::vector<Incident>();
   sort_stably(rows, std::greater<>(), &Incident::permanent_losses_per_year);
   for (const Incident& row : first_n(rows, 2)) {
-    const double share = row.permanent_losses_per_year / per_year.value;
+    const double share = row.permanent_losses_per_year * basis.period_years() / count.value;
     if (share > 0.01)
-      text += fmt::format("; {} {}", i18n.rounded_percent(share), incident_label(i18n, row));
+      text += i18n("; {} from {}", i18n.rounded_percent(share), incident_label(i18n, row));
   }
   return text;
 }

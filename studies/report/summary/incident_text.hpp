@@ -11,14 +11,36 @@ namespace nines::report {
 /// Returns "site fire", "active db-* crash" or "2 × disk-* dead".
 std::string incident_label(const Localiser& i18n, const Incident& incident);
 
-/// Returns a heading, and a line for each row, in aligned columns.
+/// The event, how often it comes, the outage and the lost data.
+using IncidentCells = std::array<std::string, 4>;
+IncidentCells incident_headings(const Localiser& i18n);
+IncidentCells incident_cells(const Localiser& i18n, const Incident& incident);
+/// Returns a line for each row, in aligned columns.
+std::vector<std::string> aligned_incident_lines(const std::vector<IncidentCells>& rows);
+/// Returns a heading, and a line for each incident.
 std::vector<std::string> incident_table_lines(const Localiser& i18n,
                                               const std::vector<Incident>& rows);
 
-/// Returns "MISSED on site fire: down for 4 d". `objective.event_verdict` must be set.
-std::string event_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective);
+struct NotableIncident {
+  const Incident* incident = nullptr;
+  IncidentCells cells = {};  ///< they name the service if the incident spares others
+  std::size_t priority = 0;  ///< 0 for the one that matters most
+  bool misses_objective = false;
+};
+/// Returns the few incidents that matter, worst first: the worst of all, those that verdicts name,
+/// and the largest parts of the yearly figures. An empty `service` stands for all.
+std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Estimates& estimates,
+                                               std::size_t max_count,
+                                               const std::string& service = {});
 
-/// Returns "once in 43 years, 1.6 nines of durability; from home fire (14 %) and …".
-std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service);
+/// Returns "MISSED on site fire (100 % of cases): down for 4 d".
+std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdict);
+/// Returns the worst event if there is one, or else "met", "MISSED" or "NOT SHOWN".
+std::string short_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective);
+
+/// Returns "once in 43 years, 1.6 nines of durability; 86 % from home ransomware".
+/// `service` must already be scaled to `basis`.
+std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service,
+                                const RateReportingPeriod& basis = {});
 
 }  // namespace nines::report

@@ -164,10 +164,13 @@ KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimat
   } else if (incidents.value > 0) {
     figure.notes.push_back(event_rate_text(context, incidents.value, "incident"));
   }
-  if (total_losses.value > 0) {
+  const double permanent = service.permanent_losses_per_year.value_or(none).value;
+  if (total_losses.value > 1.25 * permanent) {
     figure.notes.push_back(
         i18n("all replicas lost {}", frequency_text(i18n, basis, total_losses.value)));
   }
+  if (permanent > 0)
+    figure.notes.push_back(i18n("data lost for good {}", frequency_text(i18n, basis, permanent)));
   if (!figure.missing_input && loss.write_loss_events_per_year)
     figure.missing_input = {Remedy::Kind::set_rpo};
   return figure;
@@ -205,7 +208,7 @@ std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language 
   availability.missing_input = {Remedy::Kind::set_slo};
   downtime.missing_input = {Remedy::Kind::set_rto};
   for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole)) {
-    KeyFigure& figure = objective->is_rpo()                     ? lost_writes
+    KeyFigure& figure = objective->is_about_data()              ? lost_writes
                         : objective->kind == ObjectiveKind::rto ? downtime
                                                                 : availability;
     figure.verdicts.push_back(objective_verdict(context, *objective));

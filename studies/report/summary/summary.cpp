@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {
@@ -42,7 +43,62 @@ SummaryLines next_command_lines(const SummaryContext& context) {
                                             [](const auto* s) { return !spof_names(*s).empty(); });
   const std::string text = has_spof ? i18n("`nines spof {}` lists the weak points", file)
                                     : i18n("`nines sources {}` ranks the inputs", file);
-  return {{.label = label, .text = text, .dispensability = 3}};
+  return {{.label = label, .text = text, .place = TerminalPlace::details}};
+}
+
+SummaryLines incident_table(const SummaryContext& context) {
+  constexpr std::size_t kMaxIncidents = 4;
+  constexpr std::size_t kMinLabelWidth = 24;
+  const std::vector<NotableIncident> rows =
+      notable_incidents(context.i18n, context.estimates, kMaxIncidents);
+  if (rows.empty()) return {};
+  std::vector<IncidentCells> cells{incident_headings(context.i18n)};
+  for (const NotableIncident& row : rows) cells.push_back(row.cells);
+  std::size_t label_width = kSummaryWidth;
+  for (std::size_t column = 1; column < IncidentCells().size(); ++column) {
+    const auto width = [&](const IncidentCells& row) { return display_width(row[column]) + 2; };
+    label_width -= width(std::ranges::max(cells, {}, width));
+  }
+  for (IncidentCells& row : cells)
+    row.front() = truncate_text(row.front(), std::max(label_width, kMinLabelWidth));
+  SummaryLines lines;
+  for (std::string& text : aligned_incident_lines(cells))
+    lines.push_back({.label = {}, .text = std::move(text), .is_table_row = true});
+  lines.front().starts_section = true;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    lines[i + 1].tone = rows[i].misses_objective ? SummaryTone::bad : SummaryTone::plain;
+    constexpr std::array<int, kMaxIncidents> kDispensability{0, 1, 3, 6};
+    lines[i + 1].dispensability = kDispensability.at(rows[i].priority);
+  }
+  return lines;
+}
+
+std::size_t label_width_of(const SummaryLines& lines) {
+  std::size_t width = 12;
+  for (const SummaryLine& line : lines) width = std::max(width, display_width(line.label));
+  return width;
+}
+
+/// Names as many of the risks that are particular to this topology as fit on one line.
+SummaryLine standing_caveats_line(const SummaryContext& context, std::size_t label_width) {
+  const Localiser& i18n = context.i18n;
+  std::vector<std::string> risks = particular_unmodelled_risks(context);
+  if (context.report.input_uncertainty == nullptr) risks.push_back(i18n("input uncertainty"));
+  if (risks.empty()) return {i18n("More"), i18n("see --details")};
+  std::string text;
+  for (std::size_t count = risks.size(); count > 0; --count) {
+    text = join(first_n(risks, count), ", ");
+    if (count < risks.size()) text = i18n("{} and {} more", text, risks.size() - count);
+    text += "; " + i18n("see --details");
+    if (label_width + 2 + display_width(text) <= kSummaryWidth) break;
+  }
+  return {i18n("Not modelled"), text};
+}
+
+/// Removes a line, but not the start of its section.
+void erase_line(SummaryLines& lines, SummaryLines::iterator line) {
+  if (line->starts_section && line + 1 != lines.end()) line[1].starts_section = true;
+  lines.erase(line);
 }
 
 void append_section(SummaryLines& lines, const std::vector<SummaryLines>& parts) {
@@ -51,17 +107,18 @@ void append_section(SummaryLines& lines, const std::vector<SummaryLines>& parts)
   if (lines.size() > first) lines[first].starts_section = true;
 }
 
-/// Omits what `--details` also shows, and then the blank lines. Returns false if nothing is left.
+/// Omits a line that `--details` also shows, or a blank line. Returns false if nothing is left.
 bool shorten(SummaryLines& lines) {
+  constexpr int kDispensabilityOfBlankLine = 3;
   const auto least_needed = std::ranges::max_element(lines, {}, &SummaryLine::dispensability);
-  if (least_needed != lines.end() && least_needed->dispensability > 0) {
-    if (least_needed->starts_section && least_needed + 1 != lines.end())
-      least_needed[1].starts_section = true;
-    lines.erase(least_needed);
-    return true;
-  }
   const auto after_blank =
       std::ranges::find(lines.rbegin(), lines.rend(), true, &SummaryLine::starts_section);
+  // The blank lines around the table, and after the title, go last.
+  const bool is_spare_blank = std::ranges::count(lines, true, &SummaryLine::starts_section) > 3;
+  if (least_needed->dispensability > (is_spare_blank ? kDispensabilityOfBlankLine : 0)) {
+    erase_line(lines, least_needed);
+    return true;
+  }
   return after_blank != lines.rend() && std::exchange(after_blank->starts_section, false);
 }
 
@@ -160,23 +217,36 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
   for (SummaryLine& line : warnings) line.is_downtime_caveat = true;
   append_section(lines,
                  {is_single_service ? single_service_lines(context) : per_service_lines(context)});
+  summary.incident_table_position = lines.size();
   append_section(lines, {assumed, verdict_lines(context)});
-  append_section(lines, {warnings, unmodelled_risk_lines(context), input_quality_lines(context),
+  SummaryLines standing = unmodelled_risk_lines(context);
+  append(standing, input_quality_lines(context));
+  // An import rests on defaults, which its reader has not chosen.
+  for (SummaryLine& line : standing)
+    line.place = context.is_import() ? TerminalPlace::summary : TerminalPlace::details;
+  append_section(lines, {warnings, standing,
                          context.is_for_terminal() ? next_command_lines(context) : SummaryLines{}});
   if (!context.is_for_terminal()) return summary;
-  summary.details_hint = context.i18n("; --details shows more");
+  summary.incident_table = incident_table(context);
+  if (context.is_import()) {
+    lines.back().text += context.i18n("; --details shows more");
+  } else {
+    summary.last_line = standing_caveats_line(context, label_width_of(lines));
+  }
   return summary;
 }
 
 std::string summary_lines_text(const SummaryLines& lines, const AnsiStyle& style) {
-  std::size_t label_width = 12;
-  for (const SummaryLine& line : lines)
-    label_width = std::max(label_width, display_width(line.label));
-  const std::string indent(label_width + 2, ' ');
+  const std::string indent(label_width_of(lines) + 2, ' ');
   std::string out;
   std::string previous_label;
   for (const SummaryLine& line : lines) {
     if (line.starts_section) out += "\n";
+    if (line.is_table_row) {
+      const bool is_heading = &line == lines.data() || !(&line - 1)->is_table_row;
+      out += (is_heading ? style.bold(line.text) : with_tone(style, line.tone, line.text)) + "\n";
+      continue;
+    }
     const bool is_new_label = std::exchange(previous_label, line.label) != line.label;
     std::string margin = is_new_label ? pad_right(style.bold(line.label), indent.size()) : indent;
     // Continuation lines are indented further, to tell them from the next item with this label.
@@ -193,15 +263,26 @@ std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style) 
                             summary.modelled_events_text),
                 kSummaryWidth, "  ");
   SummaryLines lines = summary.lines;
-  while (true) {
-    SummaryLines shown = lines;
-    if (!shown.empty()) shown.back().text += summary.details_hint;
-    std::string text = title + "\n" + summary_lines_text(shown, style);
-    if (summary.is_of_import || std::ranges::count(text, '\n') <= kMaxSummaryRows) return text;
-    if (shorten(lines)) continue;
-    const std::string without_hint = title + "\n" + summary_lines_text(lines, style);
-    return std::ranges::count(without_hint, '\n') <= kMaxSummaryRows ? without_hint : text;
+  lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(summary.incident_table_position),
+               summary.incident_table.begin(), summary.incident_table.end());
+  if (!summary.last_line.text.empty()) lines.push_back(summary.last_line);
+  for (auto i = std::ssize(lines) - 1; i >= 0; --i) {
+    if (lines.begin()[i].place != TerminalPlace::summary) erase_line(lines, lines.begin() + i);
   }
+  while (true) {
+    std::string text = title + "\n" + summary_lines_text(lines, style);
+    if (summary.is_of_import || std::ranges::count(text, '\n') <= kMaxSummaryRows ||
+        !shorten(lines))
+      return text;
+  }
+}
+
+std::string summary_details_text(const RunSummaryText& summary, const AnsiStyle& style) {
+  SummaryLines lines = summary.lines;
+  std::erase_if(lines,
+                [](const SummaryLine& line) { return line.place != TerminalPlace::details; });
+  for (SummaryLine& line : lines) line.starts_section = &line == lines.data();
+  return summary_lines_text(lines, style);
 }
 
 }  // namespace nines::report

@@ -15,6 +15,13 @@ namespace nines::report {
 
 enum class SummaryTone : unsigned char { plain, good, warning, bad };
 
+/// Where a terminal shows a line. The GUI and the HTML report show all.
+enum class TerminalPlace : unsigned char {
+  summary,
+  details,    ///< only with `--details`
+  elsewhere,  ///< `--details` says the same in its own way
+};
+
 struct SummaryLine {
   std::string label;  ///< consecutive lines with the same label show it only once
   std::string text;
@@ -24,6 +31,8 @@ struct SummaryLine {
   std::vector<Remedy> remedies = {};
   /// If not 0, a summary that is too long for a terminal omits the line; the highest goes first.
   int dispensability = 0;
+  TerminalPlace place = TerminalPlace::summary;
+  bool is_table_row = false;  ///< `text` starts in the first column, and is not wrapped
 };
 using SummaryLines = std::vector<SummaryLine>;
 
@@ -32,7 +41,10 @@ struct RunSummaryText {
   std::string modelled_events_text;  ///< what was simulated, such as "unplanned failures only"
   std::string run_count_text;        ///< how much was simulated, such as "10,000 simulated years"
   SummaryLines lines;
-  std::string details_hint = {};  ///< appended to the last line in the terminal
+  // These are for a terminal only.
+  SummaryLines incident_table = {};
+  std::size_t incident_table_position = 0;  ///< in `lines`
+  SummaryLine last_line = {};               ///< the standing caveats, and where to find more
   bool is_of_import = false;
 };
 
@@ -63,6 +75,9 @@ std::string summary_lines_text(const SummaryLines& lines, const AnsiStyle& style
 
 /// Formats the summary for a terminal: a title, then its lines.
 std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style);
+
+/// Formats the lines that only `--details` shows.
+std::string summary_details_text(const RunSummaryText& summary, const AnsiStyle& style);
 
 std::string sampling_warning_text(const Localiser& i18n, const SamplingWarning& warning);
 

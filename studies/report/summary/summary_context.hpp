@@ -64,6 +64,8 @@ ObjectiveVerdict objective_verdict(const SummaryContext& context, const Objectiv
 inline bool is_same_in_every_run(const Estimate& e) { return e.high - e.low < 1e-4 * e.value; }
 /// Formats a mean downtime to the digits that its confidence interval supports.
 std::string mean_downtime_text(const Localiser& i18n, const Estimate& downtime_s);
+/// Returns "data lost for good once in 43 years, …". It names the service if there are several.
+std::string permanent_loss_sentence(const SummaryContext& context, const ServiceEstimates& service);
 /// Returns the lines on availability, downtime, lost writes, causes and cost of the only service.
 SummaryLines single_service_lines(const SummaryContext& context);
 /// Returns the same results, and the verdicts, for each of several services.
@@ -97,6 +99,8 @@ std::string describe_modelled_events(const SummaryContext& context);
 std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& estimates);
 SummaryLines assumed_lines(const SummaryContext& context);
 SummaryLines warning_lines(const SummaryContext& context);
+/// Leaves out the risks that nearly every topology omits, such as human error.
+std::vector<std::string> particular_unmodelled_risks(const SummaryContext& context);
 SummaryLines unmodelled_risk_lines(const SummaryContext& context);
 SummaryLines input_quality_lines(const SummaryContext& context);
 

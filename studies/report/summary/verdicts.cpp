@@ -3,6 +3,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
@@ -21,7 +22,9 @@ bool is_per_service_objective(const ObjectiveEstimate& o) {
 std::string judged_periods_text(const SummaryContext& context, const Objective& o) {
   const Localiser& i18n = context.i18n;
   if (o.window_s) return slo_windows_text(i18n, *o.window_s);
-  return context.report.has_one_year_runs() ? i18n("years") : i18n.in_context("all runs")("runs");
+  return context.report.has_one_year_runs() && !context.estimates.rate_basis.is_per_run
+             ? i18n("years")
+             : i18n.in_context("all runs")("runs");
 }
 
 /// Formats a share of those periods: "86 % of years". Near 0 and 100 %, it shows more digits.
@@ -77,15 +80,44 @@ std::string error_budget_note(const SummaryContext& context, const ObjectiveEsti
                     format_two_significant_digits(used), size);
 }
 
+SummaryLine durability_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const Localiser& i18n = context.i18n;
+  const ServiceEstimates* const service = least_durable_service(context.estimates);
+  const std::string figure =
+      service == nullptr ? "" : "; " + permanent_loss_sentence(context, *service);
+  if (is_failing_status(objective_status(o)))
+    return {{}, i18n("MISSED") + figure, SummaryTone::bad};
+  if (is_shown(o)) return {{}, i18n("met") + figure, SummaryTone::good};
+  return {{},
+          i18n("NOT SHOWN: {}",
+               not_shown_reason(i18n, context.report.estimates, o, kDefaultRequiredShareOfRuns)) +
+              figure,
+          SummaryTone::warning};
+}
+
+/// Returns the verdict on an RTO or RPO that a single event misses. It leads with that event.
+SummaryLine missed_event_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const Localiser& i18n = context.i18n;
+  const double required = context.required_share();
+  std::string text = event_verdict_text(i18n, *o.event_verdict);
+  if (o.met_probability.value < required) {
+    text +=
+        i18n("; missed in {}", share_of_periods_text(context, o, 1.0 - o.met_probability.value));
+    if (context.options.required_pass_fraction)
+      text += i18n(" (--check allows {})", i18n.exact_percent(1.0 - required));
+  } else if (is_shown(o, required)) {
+    text += "; " + met_in_text(context, o);
+  }
+  return {{}, text, SummaryTone::bad};
+}
+
 /// Returns the verdict and its probability, such as "met in 91 % of years".
 SummaryLine verdict_and_probability(const SummaryContext& context, const ObjectiveEstimate& o) {
   const Localiser& i18n = context.i18n;
   const std::optional<double> required_share = context.options.required_pass_fraction;
   const double required = context.required_share();
-  if (is_missed_only_on_rare_events(o, required)) {
-    const std::string yearly = is_shown(o, required) ? "; " + met_in_text(context, o) : "";
-    return {{}, event_verdict_text(i18n, o) + yearly, SummaryTone::bad};
-  }
+  if (o.kind == ObjectiveKind::durability) return durability_verdict(context, o);
+  if (is_missed_on_some_event(o)) return missed_event_verdict(context, o);
   if (!is_shown(o, required)) {
     return {{},
             i18n("NOT SHOWN: {}", not_shown_reason(i18n, context.report.estimates, o, required)),
@@ -117,17 +149,26 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
     case ObjectiveStatus::met:
       break;
   }
-  if (o.event_verdict && o.event_verdict->status == EventVerdict::Status::not_shown)
-    return {{}, event_verdict_text(i18n, o) + "; " + met_in_text(context, o), SummaryTone::warning};
+  if (o.event_verdict && o.event_verdict->status == EventVerdict::Status::not_shown) {
+    return {{},
+            event_verdict_text(i18n, *o.event_verdict) + "; " + met_in_text(context, o),
+            SummaryTone::warning};
+  }
   const bool is_reliably_met = miss_share < kNegligibleMissShare && o.met_probability.low >= 0.95;
-  return {{}, met_in_text(context, o), is_reliably_met ? SummaryTone::good : SummaryTone::warning};
+  std::string text = met_in_text(context, o);
+  if (o.event_verdict) {
+    text = context.report.topology.objectives.covers.value_or(EventNames{}).is_all()
+               ? i18n("{}, and in at least 9 of 10 cases of each single event", text)
+               : i18n("{}, and in at least 9 of 10 cases of each covered event", text);
+  }
+  return {{}, text, is_reliably_met ? SummaryTone::good : SummaryTone::warning};
 }
 
 /// Returns a line with the objective as its label, and the outcome as its text.
 SummaryLine objective_line(const SummaryContext& context, const ObjectiveEstimate& o) {
   SummaryLine line = verdict_and_probability(context, o);
   line.label = objective_label(context.i18n, o);
-  if (!is_shown(o, context.required_share())) return line;
+  if (!is_shown(o, context.required_share()) || o.kind == ObjectiveKind::durability) return line;
   const std::string uncertainty_note = input_uncertainty_note(context, o);
   if (!uncertainty_note.empty()) line.tone = std::max(line.tone, SummaryTone::warning);
   line.text += error_budget_note(context, o) + uncertainty_note;
@@ -185,6 +226,9 @@ SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceE
     if (!is_per_service_objective(o) || o.subject != service.name) continue;
     const SummaryLine line = objective_line(context, o);
     lines.push_back({{}, line.label + ": " + line.text, line.tone});
+    lines.back().dispensability = line.tone == SummaryTone::good  ? 8
+                                  : line.tone == SummaryTone::bad ? 0
+                                                                  : 1;
   }
   sort_stably(lines, std::greater<>(), &SummaryLine::tone);
   return lines;
@@ -203,8 +247,7 @@ std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext
 ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
   const SummaryLine line = verdict_and_probability(context, o);
   return {objective_label(context.i18n, o), line.text, line.tone,
-          is_shown(o, context.required_share()) ||
-              is_missed_only_on_rare_events(o, context.required_share())};
+          is_shown(o, context.required_share()) || is_missed_on_some_event(o)};
 }
 
 SummaryLines verdict_lines(const SummaryContext& context) {
@@ -227,6 +270,7 @@ SummaryLines verdict_lines(const SummaryContext& context) {
          context.is_for_terminal()
              ? i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")
              : i18n("none")});
+    lines.back().place = TerminalPlace::details;
   }
   return lines;
 }

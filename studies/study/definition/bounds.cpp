@@ -2,6 +2,7 @@
 
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
 namespace {
@@ -39,6 +40,12 @@ void add_objective_bounds(const Topology& topology, double tolerance,
   add(uses_service_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability",
       &ServiceObjectives::availability);
   add("request_availability", &ServiceObjectives::min_served_share);
+  if (const std::optional<double> durability = topology.objectives.durability;
+      durability &&
+      std::ranges::count(bounds, kPermanentLossesMeasure, &MeasureBound::measure) == 0) {
+    const double limit = permanent_losses_per_year_at(*durability);
+    bounds.push_back({kPermanentLossesMeasure, limit, tolerance * limit});
+  }
 }
 
 std::vector<EstimateWithBound> estimates_for_bound(const MeasureBound& bound,

@@ -98,6 +98,7 @@ struct Study {
   SimulatedEventFilter event_selection;  ///< simulate failures only, or a single chaos experiment
   PlanSettings plan_settings;
   bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
+  bool covers_all_events = false;    ///< as if `covers: all` were written, in such a trial
   std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
   std::optional<SearchSummary> search;
 

@@ -52,9 +52,9 @@ class LessonUi : public MainWindowTest {
 
 /// Picks the first answer to each quiz question. The step's computed result decides which is right.
 TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
-  const std::vector<std::vector<int>> correct_answers{{-1, 2, 0}, {1, 2},    {1, 1, 2}, {1, 2},
-                                                      {0, 1},     {1, 2, 1}, {1, 1},    {1, 0, 2},
-                                                      {2, 2},     {1, 1},    {2, 1}};
+  const std::vector<std::vector<int>> correct_answers{{-1, 2, 0}, {1, 2},    {1, 1, 2},   {1, 2},
+                                                      {0, 1},     {1, 2, 1}, {1, 1},      {1, 0, 2},
+                                                      {2, 2},     {1, 1},    {2, 1, 2, 2}};
   MainWindow& w = window();
   w.compare_page().set_run_count(1'280);  // enough, because the compared designs differ widely
   LessonPanel& panel = w.lesson_panel();

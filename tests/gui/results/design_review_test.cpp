@@ -218,11 +218,11 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
     nines.start(to_qstring(nines::test::nines_executable_path()), {"run", QString(name) + ".yaml"});
     ASSERT_TRUE(nines.waitForFinished(kHangTimeout_ms));
-    // The window has buttons instead of the command to run next and of the YAML to write.
+    // The window has buttons instead of the YAML to write, and more room for caveats and incidents.
     const QStringList lines =
         unwrap_summary(nines.readAllStandardOutput())
-            .remove(QRegularExpression(
-                "\nNext  .*|; to set an SLO.*|\n +Set `.*|; --details shows more"))
+            .remove(QRegularExpression("\nIf  .*(\n\\S.*  +(none|.*of writes|all, .*|rarely))+|"
+                                       "\n +Set `.*|\nNot modelled.*"))
             .split('\n', Qt::SkipEmptyParts);
     QStringList expected;
     for (const QString& line : lines) expected << line.split("  ", Qt::SkipEmptyParts);

@@ -156,5 +156,15 @@ TEST_F(ResultCharts, HaveOneMeaningForEachTitleInBothLanguages) {
   }
 }
 
+TEST_F(KeyFigures, AreFollowedByIncidentsThatPlayWithAClick) {
+  simulate_text(database_pair_yaml("workload: {writes: 5/s}, objectives: {rto: 5s}", "100y"));
+  EXPECT_TRUE(contains_text(page(), "active db-* crash"));
+  click("play-incident");
+  const Playback* const playback = window().playback_panel().playback();
+  ASSERT_NE(playback, nullptr);
+  EXPECT_EQ(std::ranges::count(playback->view().components, ComponentStatus::failed), 1);
+  EXPECT_FALSE(playback->view().services.front().available);
+}
+
 }  // namespace
 }  // namespace nines::gui::test::key_figures_test

@@ -170,8 +170,7 @@ QStringList texts_of_result(const LazilyCompiledTopology& topology, const Campai
   const report::RunReportData data{topology, result.campaign, result.outcome, result.estimates};
   const report::RunSummaryText summary =
       report::make_summary(data, {.language = language, .medium = report::Medium::window});
-  QStringList texts{to_qstring(summary.details_hint),
-                    to_qstring(report::make_headline(data, language, 0).sentence)};
+  QStringList texts{to_qstring(report::make_headline(data, language, 0).sentence)};
   for (const report::SummaryLine& line : summary.lines) texts << to_qstring(line.text);
   for (const report::KeyFigure& figure :
        report::make_key_figures(data, language, 0, report::RunState::finished)) {

@@ -92,5 +92,22 @@ services: {s: {from: users, through: r}}
                   services_in_result("solve", yaml).at("s").at("unavailability").at("value"));
 }
 
+/// A read error during the rebuild loses the array, which begins an outage and a lasting state.
+TEST(LastingState, ThatBeginsWithAnOutageCountsItOnce) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  disk-[1..2]: {kind: volume, failures: {failed: {afr: 3 %, mttr: 8h, destroys_data: true}}}
+groups:
+  array: {policy: raid, level: 1, members: disk-*, rebuild: 12h, disk_size: 4TB,
+          read_errors: 1e-15, restore: 36h}
+services: {s: {from: users, through: array}}
+)";
+  const double failures_per_year = -2 * std::log1p(-0.03);
+  const double read_error_probability = -std::expm1(-8 * 4e12 * 1e-15);
+  const nlohmann::json outages = services_in_result("run", yaml).at("s").at("outages_per_year");
+  EXPECT_NEAR(outages.at("value").get<double>() / failures_per_year, read_error_probability,
+              0.1 * read_error_probability);
+}
+
 }  // namespace
 }  // namespace nines::test::lasting_states_test

@@ -198,7 +198,7 @@ services: {orders: {from: users, through: pg}}
 )");
   expect_text(result, "15 s to restart when pg-1 fails");
   expect_text(result, "Causes        pg restart");
-  const CommandResult patroni = run_nines_cli("run postgresql-patroni --runs 1000");
+  const CommandResult patroni = run_nines_cli("run postgresql-patroni --runs 1000 --details");
   expect_text(patroni, "to restart");
   expect_text(patroni, "to fail over");
 }

@@ -163,7 +163,8 @@ void expect_same_objectives(const report::RunReportData& report, const RenderedO
     any_missed |= objective.at("verdict") != "met" && objective.at("strict_verdict") != "not_shown";
   }
   EXPECT_EQ(has_substring(outputs.summary, "MISSED"), any_missed) << outputs.summary;
-  EXPECT_EQ(std::regex_search(outputs.details, std::regex("(SLO|RTO|RPO|experiments) .*: MISSED")),
+  EXPECT_EQ(std::regex_search(outputs.details,
+                              std::regex("(SLO|RTO|RPO|[Dd]urability|experiments) .*: MISSED")),
             any_missed)
       << outputs.details;
   if (report.topology.services.size() > 1) return;
@@ -200,7 +201,10 @@ void expect_same_data_loss(const report::RunReportData& report, const ServiceEst
   if (loss.names_of_groups_with_losses.empty() || report.topology.services.size() > 1) return;
   const std::string text =
       report::data_loss_text(report::Localiser(report::Language::english), scaled.rate_basis, loss);
-  EXPECT_TRUE(has_substring(outputs.summary, text)) << outputs.summary;
+  const double permanent = service.permanent_losses_per_year.value_or(Estimate{}).value;
+  // The line on durability takes the place of the one on the loss of all replicas.
+  EXPECT_TRUE(has_substring(outputs.summary, permanent > 0 ? "data lost for good " : text))
+      << outputs.summary;
   EXPECT_TRUE(loss.storage_group_names.size() == 1 || has_substring(outputs.details, text))
       << outputs.details;
 }

@@ -150,9 +150,7 @@ services: {shop: {from: users, through: data, workload: {writes: 1/s}}}
       solve_exact(*simulated.system, {}).groups[0].extra_measures.at(0).estimate.value;
   const double share_with_backup = 100.0 / 110 * 100.0 / 102;
   EXPECT_NEAR(exact, 3.65 * (1 - share_with_backup), 1e-3);
-  expect_agrees(
-      *service_data_loss(simulated.estimates, simulated.service()).unrecoverable_losses_per_year,
-      exact, "unrecoverable losses");
+  expect_agrees(*simulated.service().permanent_losses_per_year, exact, "unrecoverable losses");
 }
 
 TEST(Backups, AreLostWithTheArrayThatKeepsThem) {

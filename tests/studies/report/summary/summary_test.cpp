@@ -93,7 +93,7 @@ TEST(SummaryHeadline, GivesFailedRequestsAsTimeIfTheyExceedTheDowntime) {
   EXPECT_TRUE(matches(text, R"(^Requests: 0\.009\d % fail, 4\.0 nines: like (49|50|51)[.\d]* )"
                             R"(min of downtime a year \(95 % CI [.\d]+ to [.\d]+ min\)\n)"));
   EXPECT_TRUE(
-      matches(text, R"(Downtime: (29|30|31)[.\d]* min .*; partial outages (39|40|41) min)"));
+      matches(text, R"(Full outages: (29|30|31)[.\d]* min .*; partial outages (39|40|41) min)"));
   EXPECT_TRUE(matches(text, R"(\(gateway-1\) (59|60|61) % of failed requests, hangs of pods)"));
 }
 
@@ -158,7 +158,7 @@ groups:
 services: {site: {from: users, through: [app, db]}}
 )",
                           8);
-  EXPECT_TRUE(matches(run.text(), "Recovery: 6 min to restart when host-1 fails"));
+  EXPECT_TRUE(matches(run.text(), "Recovery: on average 6 min to restart when host-1 fails"));
 }
 
 TEST(SummaryOfServices, PutsTheMostFailedRequestsFirstAndKeepsLongNamesApart) {

@@ -1,7 +1,6 @@
-#include "studies/report/run/incident_output.hpp"
+#include "studies/report/summary/incident_output.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/schema_builders.hpp"
@@ -13,7 +12,7 @@ namespace {
 constexpr std::size_t kMaxIncidentsInDetails = 12;
 
 Json incident_json(const Incident& row) {
-  constexpr std::array kRoles{"any", "active", "standby"};
+  constexpr std::array kRoles{"any", "active", "standby", "bad_release"};
   const auto spread = [](const TypicalAndBad& amount) {
     return Json{{"p50", Json::finite_or_null(amount.typical)},
                 {"p90", Json::finite_or_null(amount.bad)}};
@@ -35,20 +34,18 @@ Json incident_json(const Incident& row) {
           {"permanent_share", row.permanent_share},
           {"yearly",
            {{"downtime_s", row.downtime_per_year_s},
+            {"outages", row.outages_per_year},
             {"lost_writes", row.lost_writes_per_year},
+            {"data_losses", row.data_losses_per_year},
             {"permanent_losses", row.permanent_losses_per_year}}},
           {"miss_shares", misses},
-          {"repair_distribution_decides", row.is_decided_by_repair_distribution}};
+          {"repair_distribution_decides", row.is_decided_by_repair_distribution},
+          {"covered", row.is_covered}};
 }
 
 }  // namespace
 
 void add_incidents_json(Json& service_json, const ServiceEstimates& service) {
-  if (const auto& losses = service.permanent_losses_per_year) {
-    service_json["permanent_loss"] = {
-        {"frequency", estimate_json(*losses)},
-        {"durability_nines", estimate_json(map_decreasing(*losses, durability_nines))}};
-  }
   if (!service.incidents) return;
   service_json["incidents"] = Json::array();
   for (const Incident& row : service.incidents->rows)
@@ -67,7 +64,9 @@ void add_incident_schemas(Json& service_properties) {
   const Json yearly = object_schema_of(
       {{"downtime_s", with_description(kNumberType, "Downtime per year")},
        {"lost_writes", with_description(kNumberType, "Lost writes per year")}},
-      {{"permanent_losses", with_description(kNumberType, "Permanent losses per year")}});
+      {{"outages", with_description(kNumberType, "Outages per year")},
+       {"data_losses", with_description(kNumberType, "Losses of all replicas per year")},
+       {"permanent_losses", with_description(kNumberType, "Permanent losses per year")}});
   const Json event = object_schema_of(
       {{"cause",
         with_description(kStringType, "The disruption, or the first component's failure mode")},
@@ -76,8 +75,8 @@ void add_incident_schemas(Json& service_properties) {
   const Json incident = object_schema_of(
       {{"label", with_description(kStringType, "The incident in words, which may change")},
        {"events", with_description(array_schema_of(event), "One event, or several that overlap")},
-       {"role",
-        with_description({{"enum", {"any", "active", "standby"}}}, "Role of the failed component")},
+       {"role", with_description({{"enum", {"any", "active", "standby", "bad_release"}}},
+                                 "Role of the failed component, or that the release is bad")},
        {"frequency", frequency},
        {"outage_s", with_description(spread, "Longest outage of an occurrence")},
        {"recovery_point_s", with_description(spread, "Age of the oldest lost write")},
@@ -88,17 +87,13 @@ void add_incident_schemas(Json& service_properties) {
                                         "By RTO and RPO: share of occurrences that miss it")},
        {"repair_distribution_decides",
         with_description(kBooleanType,
-                         "A constant repair time would change the verdict on the RTO")}});
+                         "A constant repair time would change the verdict on the RTO")},
+       {"covered",
+        with_description(kBooleanType, "False if `covers` exempts it from the RTO and RPO")}});
   service_properties["incidents"] =
       with_description(array_schema_of(incident), "The kinds of event that do harm, worst first");
   service_properties["other_incidents"] =
       with_description(yearly, "What no listed incident explains");
-  service_properties["permanent_loss"] = with_description(
-      object_schema_of(
-          {{"frequency", frequency},
-           {"durability_nines",
-            with_description(estimate, "Nines of the probability of a year without it")}}),
-      "Loss of all replicas and backups of some data");
 }
 
 Json event_verdict_json(const ObjectiveEstimate& objective, double required_share) {
@@ -121,7 +116,30 @@ Json event_verdict_schema() {
       "Verdict on an RTO or RPO for each single event, however rare");
 }
 
-std::string incident_details_text(const ServiceEstimates& service, const AnsiStyle& style) {
+void add_design_incidents_json(Json& design_json, const Estimates& estimates) {
+  for (const ServiceEstimates& service : estimates.services) {
+    if (!service.incidents) continue;
+    Json& rows = design_json["incidents"][service.name] = Json::array();
+    for (const Incident& row : service.incidents->rows) rows.push_back(incident_json(row));
+  }
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    if (o.event_verdict) {
+      design_json["single_events"][key_with_subject(o)] =
+          event_verdict_json(o, kDefaultRequiredShareOfRuns);
+    }
+  }
+}
+
+Json with_design_incident_schemas(Json design_properties) {
+  design_properties["incidents"] = with_description(
+      map_schema_of(array_schema_of({{"type", "object"}})), "By service, as in `nines run`");
+  design_properties["single_events"] =
+      with_description(map_schema_of(event_verdict_schema()), "By RTO and RPO, as in `nines run`");
+  return design_properties;
+}
+
+std::string incident_details_text(const ServiceEstimates& service, const RateReportingPeriod& basis,
+                                  const AnsiStyle& style) {
   const Localiser i18n(Language::english);
   std::string out;
   if (service.incidents && !service.incidents->rows.empty()) {
@@ -133,7 +151,7 @@ std::string incident_details_text(const ServiceEstimates& service, const AnsiSty
     out += style.and_n_more_line(rows.size(), kMaxIncidentsInDetails, "; --json lists all");
   }
   if (service.permanent_losses_per_year)
-    out += "\n" + labelled_line("permanent loss", permanent_loss_text(i18n, service));
+    out += "\n" + labelled_line("permanent loss", permanent_loss_text(i18n, service, basis));
   return out;
 }
 

@@ -1,0 +1,98 @@
+#include "studies/estimate/permanent_loss.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "models/mechanisms/replication/backups.hpp"
+#include "studies/estimate/data_loss.hpp"
+
+namespace nines {
+namespace {
+
+double durability_nines_at(double losses_per_year) {
+  return 0.0 - std::log10(-std::expm1(-losses_per_year));
+}
+
+std::set<std::string> groups_that_can_lose_data_for_good(const System& system) {
+  std::set<std::string> names;
+  for (const CompiledGroup& group : system.groups) {
+    if (group.replication_measures &&
+        group.replication_measures->unrecoverable_losses != kNone<MeasureId> &&
+        may_destroy_data(group))
+      names.insert(group.name);
+  }
+  return names;
+}
+
+/// Adds the groups' losses, even if one event destroys several groups.
+std::optional<Estimate> sum_of_permanent_losses(const Estimates& estimates,
+                                                const ServiceEstimates& service,
+                                                const std::set<std::string>& at_risk) {
+  std::optional<Estimate> sum;
+  for (const std::size_t g : service.group_indices) {
+    const GroupEstimates& group = estimates.groups[g];
+    if (!group.losses || !group.losses->can_lose_all_data) continue;
+    if (!sum) sum = {0.0, 0.0, 0.0};
+    if (!at_risk.contains(group.name)) continue;
+    const auto own = std::ranges::find(group.extra_measures, &kUnrecoverableLossesPerYear,
+                                       &MeasureEstimate::measure);
+    const Estimate& e =
+        own == group.extra_measures.end() ? group.losses->data_losses_per_year : own->estimate;
+    sum = {sum->value + e.value, sum->low + e.low, sum->high + e.high};
+  }
+  return sum;
+}
+
+ObjectiveEstimate judge_durability(const Objective& objective, const Campaign& campaign,
+                                   const Estimates& estimates) {
+  Estimate worst{0.0, 0.0, 0.0};
+  for (const ServiceEstimates& s : estimates.services) {
+    if (const std::optional<Estimate>& e = s.permanent_losses_per_year) {
+      worst = {std::max(worst.value, e->value), std::max(worst.low, e->low),
+               std::max(worst.high, e->high)};
+    }
+  }
+  const double allowed = permanent_losses_per_year_at(objective.target);
+  ObjectiveEstimate judged{objective, map_decreasing(worst, [&](double per_year) {
+                             return std::exp(-per_year * campaign.horizon_s / kYear_s);
+                           })};
+  judged.is_met_on_average = worst.value <= allowed;
+  judged.has_too_few_runs = worst.high > allowed;
+  return judged;
+}
+
+}  // namespace
+
+void set_permanent_losses(const System& system, const Campaign& campaign, Estimates& estimates,
+                          const PermanentLossRefiner& refine) {
+  if (campaign.has_legacy_assessment || campaign.measure_options.until_first_outage) return;
+  const std::set<std::string> at_risk = groups_that_can_lose_data_for_good(system);
+  for (std::size_t s = 0; s < estimates.services.size(); ++s) {
+    ServiceEstimates& service = estimates.services[s];
+    if (service.parent_service_index) continue;
+    std::optional<Estimate>& losses = service.permanent_losses_per_year;
+    losses = sum_of_permanent_losses(estimates, service, at_risk);
+    if (!losses) continue;
+    if (refine && losses->high > 0) losses = refine(s, *losses);
+    service.durability_nines = map_decreasing(*losses, durability_nines_at);
+  }
+  const auto objective = campaign.measure_options.objectives.find(ObjectiveKind::durability);
+  if (!objective) return;
+  std::erase_if(estimates.objectives,
+                [&](const Objective& o) { return o.kind == objective->kind; });
+  estimates.objectives.push_back(judge_durability(*objective, campaign, estimates));
+}
+
+const ServiceEstimates* least_durable_service(const Estimates& estimates) {
+  const auto losses_of = [](const ServiceEstimates* s) {
+    return std::pair(s->permanent_losses_per_year->value, s->permanent_losses_per_year->high);
+  };
+  const ServiceEstimates* worst = nullptr;
+  for (const ServiceEstimates& s : estimates.services) {
+    if (s.permanent_losses_per_year && (worst == nullptr || losses_of(&s) > losses_of(worst)))
+      worst = &s;
+  }
+  return worst;
+}
+
+}  // namespace nines

@@ -1,0 +1,54 @@
+// The part of the purchase report's first page that shows the bad day.
+#include "engine/base/lists.hpp"
+#include "studies/estimate/permanent_loss.hpp"
+#include "studies/report/purchase/design_notes.hpp"
+#include "studies/report/purchase/sections.hpp"
+#include "studies/report/summary/incident_text.hpp"
+
+namespace nines::report::purchase {
+
+std::vector<std::string> missed_event_sentences(const PurchaseReportFormatter& p) {
+  std::vector<std::string> sentences;
+  // The name is HTML, so it is put in once the text around it is escaped.
+  const SummaryLines notes = missed_event_notes(p.i18n, p.purchase, [](std::size_t) { return ""; });
+  for (const SummaryLine& note : notes) {
+    std::string html = escape_html(note.label + ": " + note.text);
+    const auto& choice = p.purchase.choice_for_every_event;
+    if (&note == &notes.back() && choice && choice->chosen_index)
+      html += p.name_relative_to_best(p.purchase.designs[*choice->chosen_index]);
+    sentences.push_back(note.tone == SummaryTone::plain ? html + "."
+                                                        : html_tag("span", html + ".", "miss"));
+  }
+  return sentences;
+}
+
+PageBlock incidents_block(const PurchaseReportFormatter& p) {
+  constexpr std::size_t kMaxIncidents = 3;
+  constexpr double kRow_mm = 5.0;
+  constexpr double kCharactersPerLabelLine = 48.0;
+  if (p.best_design() == nullptr) return {};
+  const Estimates& estimates = p.best_design()->assessment.estimates;
+  const auto escaped = [](const IncidentCells& cells) {
+    std::vector<std::string> html;
+    for (const std::string& cell : cells) html.push_back(escape_html(cell));
+    return html;
+  };
+  std::string rows;
+  double height_mm = 3.0 + kRow_mm;
+  for (const NotableIncident& row : notable_incidents(p.i18n, estimates, kMaxIncidents)) {
+    rows += html_tag("tr", cells_html(escaped(row.cells), row.misses_objective ? "none" : ""));
+    height_mm += kRow_mm * std::ceil(displayed_width(row.cells.front()) / kCharactersPerLabelLine);
+  }
+  if (rows.empty()) return {};
+  std::string html = table_html(escaped(incident_headings(p.i18n)), rows);
+  if (const ServiceEstimates* const s = least_durable_service(estimates);
+      s != nullptr && s->permanent_losses_per_year->value > 0) {
+    const std::string note =
+        escape_html(p.i18n("Data lost for good: {}.", permanent_loss_text(p.i18n, *s)));
+    html += html_tag("p", note, "note");
+    height_mm += 1.4 + 4.3 * std::ceil(displayed_width(note) / 112);
+  }
+  return {html_tag("div", html, "incidents"), height_mm};
+}
+
+}  // namespace nines::report::purchase

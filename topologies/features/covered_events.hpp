@@ -1,0 +1,17 @@
+// Reads, validates and compiles `objectives.covers`: the events that must meet the RTO and RPO.
+#pragma once
+
+#include "topologies/document/topology.hpp"
+
+namespace nines {
+
+/// Returns nullopt if the key is omitted.
+std::optional<EventNames> read_covered_events(const ObjectivesSpec& objectives);
+
+/// Reports the key if there is no RTO or RPO, and each name that matches no event.
+void check_covered_events(const Topology& topology, const ObjectivesSpec& objectives,
+                          Diagnostics& diagnostics);
+
+CoveredEvents compile_covered_events(const Topology& topology, const Model& model);
+
+}  // namespace nines
