@@ -110,7 +110,7 @@ def check_lost_writes(rows, service, row, pairs):
     years = pairs[0][0]["horizon_s"] / YEAR_S / len(pairs)
     scripted = years * sum(faulty["value"] - plain["value"] for faulty, plain in losses)
     # The runs also lose writes to all other events, which can hide the loss of the fault.
-    error = years * math.hypot(*(loss["high"] - loss["value"] for pair in losses for loss in pair))
+    error = years * math.hypot(*(loss["value"] - loss["low"] for pair in losses for loss in pair))
     cause = row["events"][0]["cause"]
     combinations = [r for r in rows if len(r["events"]) > 1
                     and any(event["cause"] == cause for event in r["events"])]
