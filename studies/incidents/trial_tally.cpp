@@ -30,7 +30,7 @@ struct HarmSums {
 
   void add_misses(const HarmfulTrial& trial, const Objectives& objectives,
                   std::optional<double> rto_s) {
-    // Times are differences of large numbers, so one that equals its limit may seem to exceed it.
+    // Rounding error can make a duration that equals its limit seem to exceed it.
     const auto weight_if_above = [&](double amount, double limit) {
       return amount > (1.0 + 1e-7) * limit ? trial.weight : 0.0;
     };

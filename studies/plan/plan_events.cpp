@@ -9,7 +9,7 @@
 
 namespace nines {
 
-/// A design that misses on some event is infeasible. One that is not shown to meet is set aside.
+/// A covered event that misses an objective rejects the design; an open verdict sets it aside.
 void PlanScheduler::judge_single_events(DesignState& design) const {
   const CompiledDesign& compiled = design.result->compiled_design();
   const SingleEvents& events = *design.result->single_events();
