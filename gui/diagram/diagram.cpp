@@ -238,7 +238,7 @@ void Diagram::add_table_edges() {
   for (const Polyline& route : table_layout_.request_arrows)
     addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
   for (const TableLayout::RelationArrow& arrow : table_layout_.relation_arrows) {
-    if (arrow.relation.kind == Relation::Kind::calls) {
+    if (arrow.relation.kind == DrawnRelation::Kind::calls) {
       addItem(new EdgeItem({}, EdgeItem::Kind::request, arrow.route, theme_));
       continue;
     }

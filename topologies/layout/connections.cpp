@@ -23,9 +23,9 @@ std::map<std::string, std::vector<ComponentOrGroupRef>> declared_callers(const T
 
 }  // namespace
 
-std::vector<Relation> list_dependencies(const Topology& topology) {
-  using Kind = Relation::Kind;
-  std::vector<Relation> all;
+std::vector<DrawnRelation> list_dependencies(const Topology& topology) {
+  using Kind = DrawnRelation::Kind;
+  std::vector<DrawnRelation> all;
   const auto add = [&](Kind kind, ComponentOrGroupRef from,
                        const std::vector<ComponentOrGroupRef>& targets) {
     for (const ComponentOrGroupRef to : targets) all.push_back({kind, from, to});
@@ -97,7 +97,7 @@ std::vector<DiagramConnection> list_connections(const Topology& topology) {
           c.link_end_components[1]);
     }
   }
-  for (const Relation& relation : list_dependencies(topology)) {
+  for (const DrawnRelation& relation : list_dependencies(topology)) {
     for (const std::size_t from : topology.leaf_components(relation.from)) {
       for (const std::size_t to : topology.leaf_components(relation.to)) {
         add(DiagramConnection::Kind::dependency, "needs:" + topology.name_of(relation.from), from,

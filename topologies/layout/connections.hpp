@@ -23,7 +23,7 @@ struct DiagramConnection {
 };
 
 /// Something that a component, domain or group needs from another.
-struct Relation {
+struct DrawnRelation {
   enum class Kind : unsigned char {
     calls,
     needs,
@@ -41,10 +41,10 @@ struct Relation {
   Kind kind = Kind::calls;
   ComponentOrGroupRef from;
   ComponentOrGroupRef to;
-  auto operator<=>(const Relation&) const = default;
+  auto operator<=>(const DrawnRelation&) const = default;
 };
 /// Returns all relations but calls. Those of a service start at its client.
-std::vector<Relation> list_dependencies(const Topology& topology);
+std::vector<DrawnRelation> list_dependencies(const Topology& topology);
 
 /// Returns the network links and dependencies between components. replication.hpp has the streams.
 std::vector<DiagramConnection> list_connections(const Topology& topology);

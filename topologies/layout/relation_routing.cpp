@@ -55,14 +55,15 @@ Polyline shortest_detour(Point from, Point to, const std::vector<Box>& boxes, do
 }
 
 /// Replaces a relation that every member of a group has by one of the group.
-std::set<Relation> summarised_dependencies(const TableLayout& layout, const Topology& topology) {
-  const std::vector<Relation> listed = list_dependencies(topology);
-  std::set<Relation> all(listed.begin(), listed.end());
+std::set<DrawnRelation> summarised_dependencies(const TableLayout& layout,
+                                                const Topology& topology) {
+  const std::vector<DrawnRelation> listed = list_dependencies(topology);
+  std::set<DrawnRelation> all(listed.begin(), listed.end());
   for (const TableLayout::Row& row : layout.rows) {
     if (!row.group || row.components.size() < (row.is_box ? 1U : 3U)) continue;
-    for (const Relation& relation : listed) {
+    for (const DrawnRelation& relation : listed) {
       const auto of_member = [&](std::size_t c) {
-        return Relation{relation.kind, {false, c}, relation.to};
+        return DrawnRelation{relation.kind, {false, c}, relation.to};
       };
       if (relation != of_member(row.components.front()) ||
           !std::ranges::all_of(row.components,
@@ -94,7 +95,7 @@ class RelationRouter {
       append(taken_ports_, Polyline{arrow.front(), arrow.back()});
   }
 
-  void add(const Relation& relation) {
+  void add(const DrawnRelation& relation) {
     const std::optional<Box> from = drawn_box(layout_, topology_, relation.from);
     const std::optional<Box> to = drawn_box(layout_, topology_, relation.to);
     // The members of a stack share their arrows.
@@ -103,7 +104,7 @@ class RelationRouter {
       return;
     // The calls of a box fan out from one point, so that they do not cross each other.
     const Point foot{from->centre().x, from->bottom()};
-    const Polyline start = relation.kind == Relation::Kind::calls && to->y > foot.y
+    const Polyline start = relation.kind == DrawnRelation::Kind::calls && to->y > foot.y
                                ? Polyline{foot, {foot.x, foot.y + kPortStubLength}}
                                : port(*from, *to);
     taken_ports_.push_back(start[0]);
@@ -180,8 +181,8 @@ class RelationRouter {
   }
 
   /// Returns the free place nearest the middle of the route: on the line, or else beside it.
-  Box place_label(Relation::Kind kind, const Polyline& route) {
-    if (kind == Relation::Kind::calls) return {};
+  Box place_label(DrawnRelation::Kind kind, const Polyline& route) {
+    if (kind == DrawnRelation::Kind::calls) return {};
     const double width = 8 + estimate_text_width(relation_label(kind), 6.4);
     for (const double aside : {0.0, width / 2 + 6, -width / 2 - 6}) {
       for (const double share : {0.5, 0.3, 0.7, 0.1, 0.9}) {
@@ -207,7 +208,7 @@ class RelationRouter {
   std::vector<Box> labels_;
   Polyline taken_ports_;
   std::map<ComponentOrGroupRef, std::size_t> lanes_;
-  std::set<std::tuple<Relation::Kind, double, double, double, double>> drawn_;
+  std::set<std::tuple<DrawnRelation::Kind, double, double, double, double>> drawn_;
 };
 
 }  // namespace
@@ -232,7 +233,7 @@ std::optional<Box> drawn_box(const TableLayout& layout, const Topology& topology
   return std::nullopt;
 }
 
-const char* relation_label(Relation::Kind kind) {
+const char* relation_label(DrawnRelation::Kind kind) {
   constexpr std::array kLabels{"",           "needs",       "needs one of",   "covers for",
                                "fails with", "fenced by",   "failover needs", "check needs",
                                "witness",    "sessions in", "backed up by",   "data on"};
@@ -249,10 +250,11 @@ void route_relations(TableLayout& layout, const Topology& topology) {
     return ref.is_group && !boxes.empty() && boxes.contains(outermost_group(topology, ref.index));
   };
   for (const RequestHop& hop : list_request_hops(topology, kMaxDrawnHopsBetweenSteps)) {
-    const Relation call{Relation::Kind::calls, hop.from, {true, hop.to_group}};
+    const DrawnRelation call{DrawnRelation::Kind::calls, hop.from, {true, hop.to_group}};
     if (is_box(call.from) || is_box(call.to)) router.add(call);
   }
-  for (const Relation& relation : summarised_dependencies(layout, topology)) router.add(relation);
+  for (const DrawnRelation& relation : summarised_dependencies(layout, topology))
+    router.add(relation);
 }
 
 }  // namespace nines

@@ -11,7 +11,7 @@ namespace nines {
 std::optional<Box> drawn_box(const TableLayout& layout, const Topology& topology,
                              ComponentOrGroupRef ref);
 /// Returns the words on an arrow, in English; "" for a call.
-const char* relation_label(Relation::Kind kind);
+const char* relation_label(DrawnRelation::Kind kind);
 
 /// Fills `layout.relation_arrows`. Everything else must be in its place.
 void route_relations(TableLayout& layout, const Topology& topology);

@@ -71,7 +71,7 @@ struct TableLayout {
 
   /// An arrow from a group stands for the same relation of each of its members.
   struct RelationArrow {
-    Relation relation;
+    DrawnRelation relation;
     Polyline route;
     Box label = {};  ///< empty for a call, and if there is no room
   };

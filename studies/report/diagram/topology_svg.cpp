@@ -129,10 +129,10 @@ class TopologySvgWriter {
   std::string relations() const {
     std::string lines, labels;
     for (const auto& [relation, route, label] : layout_.relation_arrows) {
-      lines += svg_polyline(
-          route,
-          fmt::format(R"x(marker-end="url(#head)"{})x",
-                      relation.kind == Relation::Kind::calls ? "" : R"( stroke-dasharray="2 3")"));
+      lines += svg_polyline(route, fmt::format(R"x(marker-end="url(#head)"{})x",
+                                               relation.kind == DrawnRelation::Kind::calls
+                                                   ? ""
+                                                   : R"( stroke-dasharray="2 3")"));
       if (label.width == 0) continue;
       labels += rounded_box(label, "inner") +
                 diagram_label({label.centre().x, label.centre().y - 1},

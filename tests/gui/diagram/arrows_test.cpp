@@ -21,14 +21,15 @@ class ArrowCheck {
   explicit ArrowCheck(const Topology& topology)
       : topology_(topology), layout_(compute_table_layout(topology)) {
     for (const RequestHop& hop : list_request_hops(topology))
-      relations_.push_back({Relation::Kind::calls, hop.from, {true, hop.to_group}});
+      relations_.push_back({DrawnRelation::Kind::calls, hop.from, {true, hop.to_group}});
     append(relations_, list_dependencies(topology));
   }
 
   void expect_real_arrows() const {
     for (const auto& arrow : layout_.relation_arrows) {
       const auto member_has_it = [&](std::size_t c) {
-        return contains(relations_, Relation{arrow.relation.kind, {false, c}, arrow.relation.to});
+        return contains(relations_,
+                        DrawnRelation{arrow.relation.kind, {false, c}, arrow.relation.to});
       };
       EXPECT_TRUE(
           contains(relations_, arrow.relation) ||
@@ -36,8 +37,8 @@ class ArrowCheck {
       EXPECT_TRUE(joins(arrow.route, arrow.relation)) << describe(arrow.relation);
     }
     for (const Polyline& route : layout_.request_arrows) {
-      const auto is_its_call = [&](const Relation& r) {
-        return r.kind == Relation::Kind::calls && joins(route, r);
+      const auto is_its_call = [&](const DrawnRelation& r) {
+        return r.kind == DrawnRelation::Kind::calls && joins(route, r);
       };
       const auto is_its_link = [&](const TableLayout::Edge& edge) {
         const ComponentOrGroupRef a{false, edge.connection.from_component};
@@ -51,8 +52,8 @@ class ArrowCheck {
 
   /// With a network, the links show the way of the requests.
   void expect_visible_relations() const {
-    for (const Relation& relation : relations_) {
-      const bool is_call = relation.kind == Relation::Kind::calls;
+    for (const DrawnRelation& relation : relations_) {
+      const bool is_call = relation.kind == DrawnRelation::Kind::calls;
       const auto from = drawn_box(layout_, topology_, relation.from);
       if ((is_call && topology_.has_links()) ||
           (from && from == drawn_box(layout_, topology_, relation.to)))
@@ -73,7 +74,7 @@ class ArrowCheck {
   }
 
  private:
-  std::string describe(const Relation& r) const {
+  std::string describe(const DrawnRelation& r) const {
     return topology_.name_of(r.from) + " " + relation_label(r.kind) + "> " +
            topology_.name_of(r.to);
   }
@@ -87,13 +88,13 @@ class ArrowCheck {
                              contains(topology_.groups[*row.group].members, ref));
                    }));
   }
-  bool joins(const Polyline& route, const Relation& r) const {
+  bool joins(const Polyline& route, const DrawnRelation& r) const {
     return touches(route.front(), r.from) && touches(route.back(), r.to);
   }
 
   const Topology& topology_;
   TableLayout layout_;
-  std::vector<Relation> relations_;
+  std::vector<DrawnRelation> relations_;
 };
 
 std::set<std::string> checked_arrows(const LoadResult& loaded) {
