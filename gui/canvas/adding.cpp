@@ -8,9 +8,11 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/clipboard.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/text/hosting_edits.hpp"
 #include "topologies/editing/text/redundancy.hpp"
 
 namespace nines::gui {
@@ -55,6 +57,7 @@ QString CanvasView::add_palette_entry_to_design(const QString& kind,
     return {};
   }
   if (kind == kPaletteRackEntry) return add_rack(scene_pos);
+  if (kind == kPaletteUpsEntry) return add_ups();
   if (kind == kPaletteDataCentreEntry) return add_data_centre(scene_pos);
   if (!scene_pos && !scene_.is_table_layout()) scene_pos = find_free_position();
   return kind.startsWith(kPaletteTemplatePrefix) ? add_group_template(kind.mid(5), scene_pos)
@@ -91,9 +94,10 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
                                                : tr("Clone %1").arg(to_qstring(original));
   const bool succeeded = pin_positions_and_apply_edit(description, [&](EditableYamlText& edit) {
     if (!original.empty()) name = add_clone(edit, original);
-    const bool added = original.empty() ? add_component(edit, name, "{kind: " + to_utf8(kind) + "}",
-                                                        snap_to_grid(scene_pos.value_or(QPointF())))
-                                        : !name.empty();
+    const bool added = original.empty()
+                           ? add_component(edit, name, new_component_yaml(to_utf8(kind)),
+                                           snap_to_grid(scene_pos.value_or(QPointF())))
+                           : !name.empty();
     return added && (rack.empty() || kind == "client" || move_to_domain(edit, name, rack));
   });
   if (!succeeded) return {};
@@ -101,8 +105,9 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
   return to_qstring(name);
 }
 
-/// Pastes a ready-made group and inserts it into the request path, in the order load balancers,
-/// servers, data stores. Among groups of the same tier, the drop position decides the order.
+/// Pastes a template. A group of servers goes into the request path, in the order load balancers,
+/// servers, data stores. Among groups of the same tier, the drop position decides the order;
+/// without one, the group stays off the path, and the user is asked.
 QString CanvasView::add_group_template(const QString& template_name,
                                        std::optional<QPointF> scene_pos) {
   QFile file(":/canvas/parts/" + template_name + ".yaml");
@@ -116,8 +121,13 @@ QString CanvasView::add_group_template(const QString& template_name,
   const auto paste_and_route = [&](EditableYamlText& edit) {
     names = nines::paste_yaml(edit, template_yaml, snap_to_grid(scene_pos.value_or(QPointF())));
     const Topology new_topology = parse_topology(edit);
-    if (names.empty() || new_topology.groups.empty()) return false;
+    if (names.empty()) return false;
+    // Hosts and storage come without a group, and network devices can go into several cables.
+    if (new_topology.groups.size() == old_topology.groups.size()) return true;
+    if (is_device_group(new_topology, new_topology.groups.back()))
+      return add_default_failover_settings(edit, new_topology.groups.back().declared_name());
     std::string next_group;
+    bool is_ambiguous = false;
     for (const RequestHop& hop : list_request_hops(old_topology)) {
       const TopologyGroup& other = old_topology.groups[hop.to_group];
       const auto area = scene_.area_items().find(to_qstring(other.declared_name()));
@@ -128,15 +138,18 @@ QString CanvasView::add_group_template(const QString& template_name,
                                    ? area->second->box().center().y() > scene_pos->y()
                                    : tier_on_request_path(old_topology, other) > new_tier;
       if (comes_later && next_group.empty()) next_group = other.declared_name();
+      if (!uses_drop_position && tier_on_request_path(old_topology, other) == new_tier)
+        is_ambiguous = true;
     }
     const std::string& group = new_topology.groups.back().declared_name();
     if (!add_default_failover_settings(edit, group) ||
-        !add_to_request_path(edit, group, next_group))
+        (!is_ambiguous && !add_to_request_path(edit, group, next_group)))
       return false;
     const LoadResult loaded =
         load_topology({}, edit.text(), document_.load_result().data_files, ComputeHash::no);
-    if (document_.validated_topology() && !loaded.topology)
-      error = problem_message(loaded, loaded.errors.front());
+    const Diagnostic* const new_error = find_new_error(document_.load_result(), loaded);
+    if (document_.validated_topology() && new_error != nullptr)
+      error = problem_message(loaded, *new_error);
     return error.isEmpty();
   };
   if (!pin_positions_and_apply_edit(tr("Add %1").arg(template_name), paste_and_route)) {
@@ -148,6 +161,16 @@ QString CanvasView::add_group_template(const QString& template_name,
   for (const std::string& name : names) selected << to_qstring(name);
   scene_.select(selected);
   return selected.front();
+}
+
+QString CanvasView::add_ups() {
+  std::string name;
+  document_.apply_edit(tr("Add %1").arg("UPS"), [&](EditableYamlText& edit) {
+    name = nines::add_ups(edit);
+    return !name.empty();
+  });
+  scene_.select({to_qstring(name)});
+  return to_qstring(name);
 }
 
 /// Adds a rack holding the component at `scene_pos`, or else `choose_components_for_new_rack`.
@@ -195,10 +218,11 @@ QString CanvasView::add_data_centre(std::optional<QPointF> scene_pos) {
 
 /// Where one more element cannot remove the weak point, the user still gets a plain copy.
 std::string CanvasView::add_clone(EditableYamlText& edit, const std::string& original) const {
-  std::string clone = keeps_group_settings()
-                          ? ""
-                          : make_redundant(edit, original, document_.load_result().data_files);
-  return clone.empty() ? clone_element(edit, original) : clone;
+  if (keeps_group_settings()) return clone_element(edit, original);
+  std::string clone = make_redundant(edit, original, document_.load_result().data_files);
+  if (!clone.empty()) return pair_devices(edit, {original, clone}) ? clone : "";
+  clone = clone_element(edit, original);
+  return !clone.empty() && mirror_storage(edit, original, clone) ? clone : "";
 }
 
 void CanvasView::put_selection_in_rack() {

@@ -10,6 +10,7 @@
 
 #include "gui/diagram/diagram_view.hpp"
 #include "gui/document/document.hpp"
+#include "gui/document/relation_picker.hpp"
 
 namespace nines::gui {
 
@@ -33,7 +34,7 @@ class CanvasView final : public DiagramView {
  public:
   enum class Tool : unsigned char { select, link, stream };
 
-  CanvasView(Document& document, CanvasScene& scene, QWidget* parent = nullptr);
+  CanvasView(Document& document, CanvasScene& scene, RelationPicker& relation_picker);
 
   void set_tool(Tool tool);
   Tool tool() const { return tool_; }
@@ -64,12 +65,15 @@ class CanvasView final : public DiagramView {
   void put_selection_in_rack();
   void link_selected_to_hub();
   void add_service_from_selection();
+  /// Lets the user choose what the selection gets a relation of `kind` to.
+  void relate_selected(RelationEdit::Kind kind);
 
   static constexpr double kGridStep = 10.0;
   static constexpr const char* kPaletteDragMimeType = "application/x-nines-kind";
   /// Marks a palette entry as a template (a ready-made group) rather than a component kind.
   static constexpr const char* kPaletteTemplatePrefix = "part:";
   static constexpr const char* kPaletteRackEntry = "rack";
+  static constexpr const char* kPaletteUpsEntry = "ups";
   static constexpr const char* kPaletteDataCentreEntry = "data_centre";
 
  Q_SIGNALS:
@@ -91,9 +95,20 @@ class CanvasView final : public DiagramView {
 
  private:
   ComponentItem* component_at(QPoint position) const;
-  /// Returns the components that a link dragged to `position` connects: one, or all in a group.
-  QStringList link_endpoint_names_at(QPoint position) const;
-  /// Returns true on the border of a component or group, where a drag starts a link.
+  /// Returns what a line that is dragged to `position` ends at: components, a group or a domain.
+  ElementNames elements_at(QPoint position) const;
+  /// What a part is dropped on. It is looked up before the drop changes the diagram.
+  struct DropTarget {
+    ElementNames elements = {};
+    std::string link = {};
+  };
+  DropTarget drop_target_at(QPoint position, const ElementNames& dropped) const;
+  /// Offers what it can mean to put `dropped` on `target`. Returns false if it means nothing.
+  bool relate_to_drop_target(const ElementNames& dropped, const DropTarget& target,
+                             QPoint position);
+  bool relate_dragged_parts(QPoint position);
+  QString add_ups();
+  /// Returns true on the border of a component or group, where a drag starts a relation.
   bool is_link_handle_at(QPoint position) const;
   QString add_group_template(const QString& template_name, std::optional<QPointF> scene_pos);
   QString add_rack(std::optional<QPointF> scene_pos);
@@ -115,15 +130,15 @@ class CanvasView final : public DiagramView {
   bool pin_positions_and_apply_edit(const QString& description,
                                     const std::function<bool(EditableYamlText&)>& add_to_document);
   void save_moved_positions(const QString& description, const QString& merge_key = {});
-  void add_links_or_replication_stream(const QStringList& from, const QStringList& to);
-  void link_failover_group_members(const QStringList& linked_names);
+  void add_links_or_replication_stream(const ElementNames& from, const ElementNames& to);
   std::vector<std::string> selected_names() const;
 
   Document& document_;
   CanvasScene& scene_;
   Tool tool_ = Tool::select;
   bool read_only_ = false;
-  QStringList link_drag_source_names_;
+  RelationPicker& relation_picker_;
+  ElementNames link_drag_source_names_;
   QLineEdit* name_editor_ = nullptr;
   QGraphicsLineItem* link_preview_ = nullptr;
   QPoint mouse_press_pos_;

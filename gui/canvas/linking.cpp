@@ -1,10 +1,13 @@
-// Creates links, replication streams and services from mouse drags and from the selection.
+// Creates relations and services from mouse drags and from the selection.
 #include <algorithm>
+#include <array>
+#include <cmath>
 #include <set>
 #include <utility>
 
 #include <QGraphicsLineItem>
 
+#include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
@@ -91,84 +94,114 @@ void CanvasView::add_service_from_selection() {
       [&](EditableYamlText& edit) { return add_service(edit, name, client, groups); });
 }
 
-void CanvasView::add_links_or_replication_stream(const QStringList& from, const QStringList& to) {
-  const auto to_utf8_list = [](const QStringList& list) {
-    std::vector<std::string> out;
-    for (const QString& name : list) out.push_back(to_utf8(name));
-    return out;
-  };
+void CanvasView::relate_selected(RelationEdit::Kind kind) {
+  if (read_only_) return;
+  const Topology& topology = document_.displayed_topology();
+  if (components_of(topology, selected_names()).empty()) {
+    Q_EMIT status_message(tr("First select a component or a group."));
+    return;
+  }
+  relation_picker_.offer_in_list(list_relations_from(topology, selected_names(), kind), *this);
+}
+
+void CanvasView::add_links_or_replication_stream(const ElementNames& from, const ElementNames& to) {
+  const Topology& topology = document_.displayed_topology();
+  const ElementNames sources = names_of(topology, components_of(topology, from));
+  const ElementNames targets = names_of(topology, components_of(topology, to));
+  if (sources.empty() || targets.empty() || from.front().starts_with("domain:") ||
+      to.front().starts_with("domain:"))
+    return;
   if (tool_ == Tool::stream) {
     document_.apply_edit(tr("Add replication stream"), [&](EditableYamlText& edit) {
-      return connect_replica(edit, to_utf8(from.front()), to_utf8(to.front()));
+      return connect_replica(edit, sources.front(), targets.front());
     });
     return;
   }
-  document_.apply_edit(tr("Link %1 to %2").arg(from.join(", "), to.join(", ")),
-                       [&](EditableYamlText& edit) {
-                         return add_links(edit, to_utf8_list(from), to_utf8_list(to));
-                       });
-  link_failover_group_members(from + to);
+  const RelationEdit cable{RelationEdit::Kind::cable, sources, targets};
+  document_.apply_edit(RelationPicker::describe(cable),
+                       [&](EditableYamlText& edit) { return add_relation(edit, cable); });
 }
 
-/// Links the members of each failover group whose first member was just linked, so that heartbeats
-/// and writes can pass. Does nothing if the design has network devices to carry that traffic.
-void CanvasView::link_failover_group_members(const QStringList& linked_names) {
-  for (const auto& [name, item] : scene_.component_items()) {
-    if (is_network_device(item->kind())) return;
-  }
-  const Topology topology = document_.displayed_topology();
-  for (const TopologyGroup& group : topology.groups) {
-    if (group.policy == nullptr || !group.policy->has_active_standby_roles) continue;
-    std::vector<std::string> members;
-    for (const ComponentOrGroupRef ref : group.members) {
-      if (!ref.is_group) members.push_back(topology.components[ref.index].name);
-    }
-    if (members.size() < 2 || !linked_names.contains(QString::fromStdString(members.front())))
-      continue;
-    document_.apply_edit(tr("Link group members"),
-                         [&](EditableYamlText& edit) { return add_links(edit, members, members); });
-  }
-}
-
-QStringList CanvasView::link_endpoint_names_at(QPoint position) const {
-  QStringList names;
+ElementNames CanvasView::elements_at(QPoint position) const {
+  ElementNames names;
   if (const ComponentItem* component = component_at(position)) {
-    for (const ComponentItem* stacked : component->stacked_items()) names << stacked->name();
+    for (const ComponentItem* stacked : component->stacked_items())
+      names.push_back(to_utf8(stacked->name()));
     return names;
   }
   for (const QGraphicsItem* item : items(position)) {
-    const auto* area = qgraphicsitem_cast<const GroupOrDomainItem*>(item);
-    if (area == nullptr || area->kind() != GroupOrDomainItem::Kind::group) continue;
-    for (const ComponentItem* member : area->members) names << member->name();
-    break;
+    if (const auto* area = qgraphicsitem_cast<const GroupOrDomainItem*>(item))
+      return {to_utf8(area->name())};
   }
   return names;
 }
 
 bool CanvasView::is_link_handle_at(QPoint position) const {
-  const ComponentItem* const item = component_at(position);
-  if (item == nullptr) return !link_endpoint_names_at(position).isEmpty();
-  return item->is_on_border(item->mapFromScene(mapToScene(position)));
+  if (const ComponentItem* const item = component_at(position))
+    return item->is_on_border(item->mapFromScene(mapToScene(position)));
+  return !elements_at(position).empty();
 }
 
 void CanvasView::begin_link_drag(QPoint position) {
-  link_drag_source_names_ = link_endpoint_names_at(position);
-  if (link_drag_source_names_.isEmpty()) return;
-  QPointF from;
-  for (const QString& name : link_drag_source_names_)
-    from += scene_.find_component_item(name)->pos();
-  link_preview_ = scene_.addLine(
-      QLineF(from / static_cast<double>(link_drag_source_names_.size()), mapToScene(position)),
-      QPen(scene_.theme().accent, 2, Qt::DashLine));
+  link_drag_source_names_ = elements_at(position);
+  if (link_drag_source_names_.empty()) return;
+  link_preview_ = scene_.addLine(QLineF(mapToScene(position), mapToScene(position)),
+                                 QPen(scene_.theme().accent, 2, Qt::DashLine));
   link_preview_->setZValue(50);
 }
 
 void CanvasView::end_link_drag(QPoint position) {
   delete link_preview_;
   link_preview_ = nullptr;
-  const QStringList from = std::exchange(link_drag_source_names_, {});
-  const QStringList to = link_endpoint_names_at(position);
-  if (!to.isEmpty() && to != from) add_links_or_replication_stream(from, to);
+  const ElementNames from = std::exchange(link_drag_source_names_, {});
+  ElementNames to = elements_at(position);
+  const GroupOrDomainItem* const group =
+      area_at(mapToScene(position), GroupOrDomainItem::Kind::group);
+  if (to.empty() && group != nullptr) to = {to_utf8(group->name())};
+  if (to.empty() || to == from) return;
+  if (tool_ != Tool::select) return add_links_or_replication_stream(from, to);
+  relation_picker_.offer(list_relations_between(document_.displayed_topology(), from, to), *this,
+                         viewport()->mapToGlobal(position));
+}
+
+CanvasView::DropTarget CanvasView::drop_target_at(QPoint position,
+                                                  const ElementNames& dropped) const {
+  for (const QGraphicsItem* item : items(position)) {
+    const auto* const card = qgraphicsitem_cast<const ComponentItem*>(item);
+    if (card != nullptr && !card->is_chip() && !contains(dropped, to_utf8(card->name())))
+      return {{to_utf8(card->name())}};
+  }
+  // An arrow that stands for several cables runs between them, so those count from further away.
+  constexpr double kCableReach = 16.0;
+  constexpr double kHiddenCableReach = 72.0;
+  DropTarget target;
+  double least_distance = HUGE_VAL;
+  for (const auto& [name, edge] : scene_.edges()) {
+    const double distance = edge->distance_to(mapToScene(position));
+    if (edge->kind() != EdgeItem::Kind::link || distance >= least_distance ||
+        distance > (edge->is_hidden_as_duplicate() ? kHiddenCableReach : kCableReach))
+      continue;
+    least_distance = distance;
+    target.link = to_utf8(name);
+  }
+  if (const auto* const group = area_at(mapToScene(position), GroupOrDomainItem::Kind::group))
+    target = {{to_utf8(group->name())}};
+  return target;
+}
+
+bool CanvasView::relate_to_drop_target(const ElementNames& dropped, const DropTarget& target,
+                                       QPoint position) {
+  using enum RelationEdit::Kind;
+  const Topology& topology = document_.displayed_topology();
+  if (dropped.empty()) return false;
+  RelationChoices choices = target.elements.empty()
+                                ? list_places_on_link(topology, dropped, target.link)
+                                : list_relations_between(topology, dropped, target.elements);
+  std::erase_if(choices, [](const RelationEdit& choice) {
+    return !contains(std::array{between, runs_on, keeps_data_on, backs_up_to}, choice.kind);
+  });
+  if (!choices.empty()) relation_picker_.offer(choices, *this, viewport()->mapToGlobal(position));
+  return !choices.empty();
 }
 
 }  // namespace nines::gui

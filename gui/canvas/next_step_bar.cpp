@@ -48,8 +48,8 @@ std::pair<QString, QString> message_and_button_text(SuggestedDesignStep step,
 
 }  // namespace
 
-NextStepBar::NextStepBar(Document& document, Problems& problems)
-    : document_(document), problems_(problems) {
+NextStepBar::NextStepBar(Document& document, Problems& problems, RelationPicker& relation_picker)
+    : document_(document), problems_(problems), relation_picker_(relation_picker) {
   message_label_ = new ThemedLabel(FontSize::body);
   message_label_->setWordWrap(true);
   action_button_ = make_button(ButtonRole::outline, "next-step");
@@ -145,7 +145,12 @@ bool NextStepBar::is_warning() const {
 }
 
 void NextStepBar::on_button_clicked() {
-  if (message_kind_ == MessageKind::problem) return problems_.apply_fix(0);
+  if (message_kind_ == MessageKind::problem) return problems_.apply_fix(0, *action_button_);
+  if (message_kind_ == MessageKind::suggestion &&
+      suggested_step_ == SuggestedDesignStep::add_service) {
+    return relation_picker_.offer(list_first_services(document_.displayed_topology()), *window(),
+                                  action_button_->mapToGlobal(action_button_->rect().bottomLeft()));
+  }
   if (message_kind_ == MessageKind::suggestion) {
     document_.apply_edit(
         message_and_button_text(suggested_step_, document_.displayed_topology()).second,

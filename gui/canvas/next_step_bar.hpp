@@ -13,7 +13,7 @@ namespace nines::gui {
 class NextStepBar final : public QWidget {
   Q_OBJECT
  public:
-  NextStepBar(Document& document, Problems& problems);
+  NextStepBar(Document& document, Problems& problems, RelationPicker& relation_picker);
 
   /// Warns that an imported configuration has no failure rates, so that defaults were used.
   void show_default_failure_rates_notice();
@@ -37,6 +37,7 @@ class NextStepBar final : public QWidget {
 
   Document& document_;
   Problems& problems_;
+  RelationPicker& relation_picker_;
   MessageKind message_kind_ = MessageKind::none;
   SuggestedDesignStep suggested_step_ = SuggestedDesignStep::none;
   std::set<SuggestedDesignStep> dismissed_steps_;

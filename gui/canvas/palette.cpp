@@ -88,9 +88,12 @@ void Palette::populate() {
   const auto add_heading = [&](const QString& label) {
     (new QListWidgetItem(label, this))->setFlags({});
   };
-  const auto add_template = [&](const QString& label, const char* name, const char* icon_name) {
+  const auto add_template = [&](const QString& label, const char* name, const char* icon_name,
+                                const QString& tooltip = {}) {
     add_item(label, CanvasView::kPaletteTemplatePrefix + QString(name), icon_name,
-             tr("Ready-made group with typical failure, detection and failover times"));
+             tooltip.isEmpty()
+                 ? tr("Ready-made group with typical failure, detection and failover times")
+                 : tooltip);
   };
   const auto add_kind = [&](const QString& label, const std::string& name) {
     add_item(
@@ -104,11 +107,22 @@ void Palette::populate() {
   add_template(tr("Web servers"), "web-servers", "node");
   add_template(tr("Database pair"), "database-pair", "storage");
   add_template(QStringLiteral("Kubernetes"), "kubernetes-deployment", "pods");
+  add_template(tr("Internet lines"), "internet-lines", "internet",
+               tr("Two lines. The second takes over after about a minute, as with OpenWrt mwan3."));
+  add_template(tr("Firewall pair"), "firewall-pair", "firewall",
+               tr("The standby takes over after about 3 s, by VRRP."));
+  add_template(tr("VM cluster"), "vm-cluster", "node",
+               tr("Three hosts. Drop servers on them; they restart elsewhere as with vSphere HA."));
+  add_template(QStringLiteral("NAS"), "nas", "volume",
+               tr("Shared storage for the data of servers."));
+  add_template(tr("Nightly backup"), "nightly-backup", "save",
+               tr("Storage of its own, a backup each day, and a restore that takes 4 h."));
+  add_item(QStringLiteral("UPS"), CanvasView::kPaletteUpsEntry, "power",
+           tr("Mains power, and a battery that lasts 17 min."));
   add_heading(tr("Components"));
   add_kind(tr("Users"), "client");
   add_kind(tr("Server"), "node");
   add_kind(tr("Switch"), "switch");
-  add_kind(tr("Storage"), "storage");
   for (const ComponentKind& kind : all_component_kinds()) {
     const QString label = translate_text(kind.schema.name).replace('_', ' ');
     if (shows_all_component_kinds_ && section_for_kind(kind) == "components" &&

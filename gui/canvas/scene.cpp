@@ -1,15 +1,18 @@
 // `CanvasScene`: keeps the diagram in sync with the document.
 #include <algorithm>
+#include <set>
 
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/features/parts_in_use.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines::gui {
 
 CanvasScene::CanvasScene(Document& document, QObject* parent)
     : Diagram(GroupColorMode::distinct, parent), document_(document) {
+  network_place_ = NetworkPlace::beside_table;
   connect(&document_, &Document::changed, this, &CanvasScene::on_document_changed);
   connect(&document_, &Document::about_to_open, this, &Diagram::collapse_all);
   connect(this, &Diagram::rebuilt, this, &CanvasScene::mark_problems);
@@ -22,6 +25,10 @@ void CanvasScene::on_document_changed() {
   std::string signature;
   const auto add_token = [&](const std::string& token) { signature += token + '\n'; };
   const auto add_number = [&](std::size_t number) { add_token(std::to_string(number)); };
+  const auto add_references = [&](const std::vector<ComponentOrGroupRef>& references) {
+    for (const ComponentOrGroupRef ref : references)
+      add_number(2 * ref.index + (ref.is_group ? 1 : 0));
+  };
   const auto add_settings = [&](const Settings& settings) {
     settings.for_each_key([&](const std::string& key, const Setting& setting) {
       add_token(key + "=" + setting.source_text);
@@ -34,10 +41,7 @@ void CanvasScene::on_document_changed() {
     add_token(c.kind == nullptr ? "" : c.kind->schema.name);
     for (const std::size_t d : c.failure_domains) add_number(d);
     for (const std::size_t end : c.link_end_components) add_number(end);
-    for (const AnyOfDependency& clause : c.dependencies) {
-      for (const ComponentOrGroupRef ref : clause)
-        add_number(2 * ref.index + (ref.is_group ? 1 : 0));
-    }
+    for (const AnyOfDependency& clause : c.dependencies) add_references(clause);
     for (const std::size_t host : c.candidate_hosts) add_number(host);
     if (c.has_network_role(NetworkRole::domain) && c.source)
       add_number(c.failure_modes().size() + topology.scripted_faults.size());
@@ -47,14 +51,14 @@ void CanvasScene::on_document_changed() {
   for (const TopologyGroup& g : topology.groups) {
     add_token(g.name + "/" + to_utf8(describe_redundancy(g)));
     if (!g.shard || g.shard->index == 0) add_settings(*g.source);
-    for (const ComponentOrGroupRef ref : g.members)
-      add_number(2 * ref.index + (ref.is_group ? 1 : 0));
+    add_references(g.members);
   }
   // The initial size of an autoscaled group depends on the load.
   if (!topology.autoscaled_components().empty()) add_token(topology.input_hash);
   for (const TopologyService& s : topology.services) {
     add_token(s.name);
     add_number(s.client_component);
+    for (const AnyOfDependency& clause : s.dependencies) add_references(clause);
     for (const RequestPath& path : s.paths) {
       add_token("path");
       for (const std::size_t g : path.groups()) add_number(g);
@@ -78,17 +82,25 @@ void CanvasScene::on_document_changed() {
 /// Attaches each diagnostic to the group or components whose YAML entry contains it.
 void CanvasScene::mark_problems() {
   std::map<QString, QStringList> problems;
+  std::set<std::string> without_effect;  // a warning names only the first of a name range
+  if (!document_.load_result().warnings.empty()) {
+    for (const std::size_t c : find_parts_without_effect(topology()))
+      without_effect.insert(topology().components[c].name);
+  }
   for (const Diagnostic& diagnostic : document_.load_result().errors_or_warnings()) {
     const KeyPath path = key_path_at(document_.load_result().root, diagnostic.span.begin);
     const QString message = problem_message(document_.load_result(), diagnostic);
     if (path.size() > 1 && path[0] == "groups") {
       set_status_mark(to_qstring(path[1]), {StatusMark::Style::warning, {}, message});
     }
-    if (path.size() < 2 || path[0] != "components" || diagnostic.is_warning) continue;
+    const bool is_unused = diagnostic.kind == DiagnosticKind::unused_entry;
+    if (path.size() < 2 || path[0] != "components" || (diagnostic.is_warning && !is_unused))
+      continue;
     Message range_error;
     const std::vector<std::string> names = expand_name_range(path[1], range_error);
     const auto is_named = [&](const std::string& name) {
-      return diagnostic.message.mentions(name);
+      return diagnostic.is_warning ? without_effect.contains(name)
+                                   : diagnostic.message.mentions(name);
     };
     for (const std::string& name : names) {
       if (is_named(name) || std::ranges::none_of(names, is_named))

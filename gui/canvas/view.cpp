@@ -26,12 +26,13 @@ QString element_name_of_item(const QGraphicsItem* item) {
 
 }  // namespace
 
-CanvasView::CanvasView(Document& document, CanvasScene& scene, QWidget* parent)
-    : DiagramView(scene, parent), document_(document), scene_(scene) {
+CanvasView::CanvasView(Document& document, CanvasScene& scene, RelationPicker& relation_picker)
+    : DiagramView(scene), document_(document), scene_(scene), relation_picker_(relation_picker) {
   setDragMode(QGraphicsView::RubberBandDrag);
   setAcceptDrops(true);
   setFocusPolicy(Qt::StrongFocus);
   setObjectName("canvas");
+  connect(&relation_picker_, &RelationPicker::status_message, this, &CanvasView::status_message);
   connect(&document_, &Document::opened, this, &CanvasView::zoom_to_fit_legibly);
   connect(&document_, &Document::changed, this, [this] {
     if (scene_.component_items().empty()) viewport()->update();  // the notice depends on the text
@@ -122,7 +123,7 @@ void CanvasView::remove_selected() {
   const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
                                                 : tr("Delete %1 items").arg(names.size());
   document_.apply_edit(description,
-                       [&](EditableYamlText& edit) { return remove_elements(edit, names); });
+                       [&](EditableYamlText& edit) { return remove_drawn_elements(edit, names); });
 }
 
 std::map<std::string, Position> CanvasView::positions_of_selected() const {
@@ -443,6 +444,7 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
       Q_EMIT context_menu_requested(name, event->globalPosition().toPoint());
     return;
   }
+  if (dragged != nullptr && !is_click && relate_dragged_parts(event->pos())) return;
   if (scene_.is_table_layout()) {
     if (dragged != nullptr)
       move_selection_to_drop_target(*dragged, positions_before_drag_[dragged->name()]);
@@ -459,6 +461,19 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   }
   positions_before_drag_.clear();
   if (moved) save_moved_positions(tr("Move"));
+}
+
+/// Parts that get a relation go back to where they were, until the diagram is drawn anew.
+bool CanvasView::relate_dragged_parts(QPoint position) {
+  const ElementNames dragged = selected_names();
+  std::map<ComponentItem*, QPointF> dropped_at;
+  for (ComponentItem* const item : scene_.selected_components()) {
+    dropped_at[item] = item->pos();
+    item->setPos(positions_before_drag_[item->name()]);
+  }
+  if (relate_to_drop_target(dragged, drop_target_at(position, dragged), position)) return true;
+  for (const auto& [item, at] : dropped_at) item->setPos(at);
+  return false;
 }
 
 void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
@@ -493,8 +508,11 @@ void CanvasView::dropEvent(QDropEvent* event) {
   const QString kind = QString::fromUtf8(event->mimeData()->data(kPaletteDragMimeType));
   event->acceptProposedAction();
   if (!scene_.is_table_layout()) stop_auto_fit();
-  add_palette_entry_to_design(kind, mapToScene(event->position().toPoint()));
+  const QPoint position = event->position().toPoint();
+  const DropTarget target = drop_target_at(position, {});
+  const bool is_added = !add_palette_entry_to_design(kind, mapToScene(position)).isEmpty();
   setFocus();
+  if (is_added) relate_to_drop_target(selected_names(), target, position);
 }
 
 }  // namespace nines::gui

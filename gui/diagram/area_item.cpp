@@ -1,5 +1,6 @@
 // `GroupOrDomainItem`: the frame and title of a domain or group.
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include <QStyleOptionGraphicsItem>
@@ -180,7 +181,9 @@ void GroupOrDomainItem::paint_title(QPainter& painter, const QColor& color) cons
   const QString& note = shows_caption ? mark_.caption : labels_.note;
   const double note_width =
       box.width() - (title_on_left ? 0.0 : text_width(font, labels_.title) + 16);
-  while (note_font.pixelSize() > 12 && text_width(note_font, note) > note_width)
+  const auto min_pixels = static_cast<int>(std::lround(12 * text_growth(painter)));
+  note_font.setPixelSize(std::max(note_font.pixelSize(), min_pixels));
+  while (note_font.pixelSize() > min_pixels && text_width(note_font, note) > note_width)
     note_font.setPixelSize(note_font.pixelSize() - 1);
   const bool has_note =
       (zoom >= kMinZoomForDetails || shows_caption || title_width_ == box_.width()) &&

@@ -178,7 +178,8 @@ GroupOrDomainItem* Diagram::add_domain_area(std::size_t domain, const QString& t
 }
 
 void Diagram::build_table_layout() {
-  table_layout_ = compute_table_layout(topology(), expanded_row_and_column_keys_, starting_state_);
+  table_layout_ = compute_table_layout(topology(), expanded_row_and_column_keys_, starting_state_,
+                                       network_place_);
   add_cards();
   auto members = topology().members_by_domain();
   for (const TableLayout::Column& column : table_layout_.columns) {
@@ -247,13 +248,20 @@ void Diagram::add_table_edges() {
     if (arrow.label.width == 0) continue;
     const QRectF box = to_qrect(arrow.label);
     const QString label = translate_text(relation_label(arrow.relation.kind), "relation");
-    auto* const item = new CallbackPaintedItem(box, [this, box, label](QPainter& painter) {
-      if (painter_zoom(painter) < kMinZoomForText) return;
-      painter.fillRect(box, theme_->panel_background);
+    const auto grown = [box](double factor) {
+      QRectF larger({}, factor * box.size());
+      larger.moveCenter(box.center());
+      return larger;
+    };
+    const auto paint = [this, grown, label](QPainter& painter) {
+      const double growth = text_growth(painter);
+      if (painter_zoom(painter) < kMinZoomForText || growth > kMaxTextGrowth) return;
+      painter.fillRect(grown(growth), theme_->panel_background);
       painter.setFont(unscaled_font(FontSize::caption));
       painter.setPen(theme_->text);
-      paint_elided_text(painter, box, label, Qt::AlignHCenter);
-    });
+      paint_elided_text(painter, grown(growth), label, Qt::AlignHCenter);
+    };
+    auto* const item = new CallbackPaintedItem(grown(kMaxTextGrowth), paint);
     item->setZValue(7);
     addItem(item);
   }

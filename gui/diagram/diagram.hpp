@@ -76,6 +76,9 @@ class Diagram : public QGraphicsScene {
   void drawBackground(QPainter* painter, const QRectF& rect) override;
   void rebuild();
 
+  /// Results keep the network above the table, because their notes stand beside each row.
+  NetworkPlace network_place_ = NetworkPlace::above_table;
+
  private:
   ComponentItem* add_component_item(std::size_t component, const Box& box);
   void add_cards();

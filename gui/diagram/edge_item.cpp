@@ -164,6 +164,18 @@ QPainterPath EdgeItem::shape() const {
   return path.united(label);
 }
 
+double EdgeItem::distance_to(QPointF point) const {
+  double least = HUGE_VAL;
+  for (qsizetype i = 1; i < route_.size(); ++i) {
+    const QPointF along = route_[i] - route_[i - 1];
+    const double share = QPointF::dotProduct(point - route_[i - 1], along) /
+                         std::max(1.0, QPointF::dotProduct(along, along));
+    const QPointF nearest = route_[i - 1] + std::clamp(share, 0.0, 1.0) * along;
+    least = std::min(least, QLineF(point, nearest).length());
+  }
+  return least;
+}
+
 QLineF EdgeItem::longest_segment() const {
   QLineF longest(route_[0], route_[1]);
   for (qsizetype i = 2; i < route_.size(); ++i) {

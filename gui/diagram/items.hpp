@@ -52,6 +52,10 @@ StatusMarkColors mark_colors(StatusMark::Style style, const Theme& theme);
 inline constexpr double kMinZoomForDetails = 0.7;
 inline constexpr double kMinZoomForText = 0.3;
 double painter_zoom(const QPainter& painter);
+/// Returns the factor by which a caption must grow so that a zoomed-out view shows it at its size.
+double text_growth(const QPainter& painter);
+/// Labels and the key grow up to this factor, and are left out beyond it.
+inline constexpr double kMaxTextGrowth = 1.5;
 /// Returns a font enlarged so that at `zoom` it is at least caption size, up to `max_pixels`.
 QFont font_readable_at_zoom(FontSize size, FontWeight weight, double zoom, int max_pixels);
 /// Paints `label` on a filled shape with round ends.
@@ -59,6 +63,7 @@ void paint_badge(QPainter& painter, QPointF centre, const QString& label, const 
                  const QColor& text_color);
 QSizeF badge_size(const QString& label, double zoom);
 void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& theme);
+/// In a view, enlarges text that would be smaller than a caption, or omits it for lack of room.
 void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
                        Qt::Alignment align = Qt::AlignLeft);
 /// Returns the localiser for the UI language.
@@ -194,6 +199,9 @@ class EdgeItem final : public QGraphicsItem {
   void set_unreachable(const QString& reason);
   bool is_unreachable() const { return !unreachable_reason_.isEmpty(); }
   void update_geometry();
+  /// Returns the distance of the route from a point in the scene, even if the edge is hidden.
+  double distance_to(QPointF point) const;
+  bool is_hidden_as_duplicate() const { return is_hidden_as_duplicate_; }
 
   QRectF boundingRect() const override { return bounds_; }
   QPainterPath shape() const override;

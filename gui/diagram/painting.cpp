@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <QGraphicsView>
+
 #include "gui/diagram/items.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/localiser.hpp"
@@ -39,6 +41,15 @@ StatusMarkColors mark_colors(StatusMark::Style style, const Theme& theme) {
 }
 
 double painter_zoom(const QPainter& painter) { return painter.worldTransform().m11(); }
+
+double text_growth(const QPainter& painter) {
+  // Pictures and pages are scaled again by whatever shows them.
+  const auto* const widget = dynamic_cast<const QWidget*>(painter.device());
+  if (widget == nullptr || qobject_cast<const QGraphicsView*>(widget->parentWidget()) == nullptr)
+    return 1.0;
+  const double pixels = unscaled_font(FontSize::caption).pixelSize();
+  return std::max(1.0, std::ceil(pixels / painter_zoom(painter) - 0.01) / pixels);
+}
 
 QFont font_readable_at_zoom(FontSize size, FontWeight weight, double zoom, int max_pixels) {
   QFont font = unscaled_font(size, weight);
@@ -82,8 +93,10 @@ double role_badge_width(const RoleBadge& badge) {
 }
 
 void paint_role_badge(QPainter& painter, QPointF left, const RoleBadge& badge, const Theme& theme) {
-  const QRectF box(left.x(), left.y() - kRoleBadgeHeight / 2, role_badge_width(badge),
-                   kRoleBadgeHeight);
+  const double growth = text_growth(painter);
+  if (growth > kMaxTextGrowth) return;
+  const QRectF box(left.x(), left.y() - kRoleBadgeHeight / 2,
+                   growth * (role_badge_width(badge) - 12) + 12, kRoleBadgeHeight);
   painter.setPen(badge.is_leading ? badge.color : theme.border);
   painter.setBrush(badge.is_leading ? badge.color : theme.panel_background);
   painter.drawRoundedRect(box, kRoleBadgeHeight / 2, kRoleBadgeHeight / 2);
@@ -133,6 +146,16 @@ void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& the
 
 void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
                        Qt::Alignment align) {
+  const double growth = text_growth(painter);
+  const auto min_pixels =
+      static_cast<int>(std::lround(growth * unscaled_font(FontSize::caption).pixelSize()));
+  const bool is_enlarged = growth > 1 && painter.font().pixelSize() < min_pixels;
+  if (is_enlarged) {
+    if (min_pixels > box.height()) return;
+    QFont font = painter.font();
+    font.setPixelSize(min_pixels);
+    painter.setFont(font);
+  }
   const QFontMetricsF metrics(painter.font());
   QString elided = label;
   double width = metrics.horizontalAdvance(label);
@@ -140,6 +163,7 @@ void paint_elided_text(QPainter& painter, const QRectF& box, const QString& labe
     // Elide a name in the middle, because names usually differ at the end.
     elided = metrics.elidedText(label, label.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle,
                                 box.width());
+    if (is_enlarged && elided.size() < 4) return;
     width = metrics.horizontalAdvance(elided);
   }
   const double slack = align == Qt::AlignLeft ? 0.0 : box.width() - width;

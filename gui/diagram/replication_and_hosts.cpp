@@ -121,7 +121,8 @@ void Diagram::add_key() {
     std::vector<PaintedChip> chips;
     for (const Chip& chip : entry.chips) chips.push_back(painted_chip(chip));
     const auto paint = [this, entry, lines, chips](QPainter& painter) {
-      if (painter_zoom(painter) < kMinZoomForText) return;
+      const double growth = text_growth(painter);
+      if (painter_zoom(painter) < kMinZoomForText || growth > kMaxTextGrowth) return;
       for (const PaintedChip& chip : chips) paint_chip(painter, chip, {}, *theme_);
       if (!entry.line.empty() && !entry.stream) {
         paint_stream_sample(
@@ -131,14 +132,15 @@ void Diagram::add_key() {
       }
       painter.setPen(theme_->muted_text);
       QRectF box = to_qrect(entry.text_box);
-      box.setHeight(kKeyLineHeight);
+      box.setSize({growth * box.width(), kKeyLineHeight});
       for (const QString& line : lines) {
         painter.setFont(unscaled_font(FontSize::caption));
         paint_elided_text(painter, box, line);
         box.translate(0, kKeyLineHeight);
       }
     };
-    addItem(new CallbackPaintedItem(to_qrect(entry.box).adjusted(-2, -2, 2, 2), paint));
+    const double spare_width = (kMaxTextGrowth - 1) * entry.text_box.width;
+    addItem(new CallbackPaintedItem(to_qrect(entry.box).adjusted(-2, -2, spare_width, 2), paint));
   }
 }
 

@@ -1,7 +1,7 @@
 // The document's errors or warnings, and the quick fixes that a background task finds for them.
 #pragma once
 
-#include "gui/document/document.hpp"
+#include "gui/document/relation_picker.hpp"
 #include "gui/work/task.hpp"
 #include "topologies/editing/text/quick_fixes.hpp"
 
@@ -10,7 +10,7 @@ namespace nines::gui {
 class Problems final : public QObject {
   Q_OBJECT
  public:
-  explicit Problems(Document& document);
+  Problems(Document& document, RelationPicker& picker);
 
   /// Returns the errors or warnings, omitting "missing section" while the design is still partial.
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
@@ -20,8 +20,9 @@ class Problems final : public QObject {
   bool is_searching_for_fixes() const { return fix_search_task_.is_running(); }
   /// Returns the label of a problem's fix button; empty while the search for fixes is running.
   QString fix_button_label(std::size_t problem_index) const;
-  /// Applies the quick fix as one undo command. Without a fix, asks to show the problem.
-  void apply_fix(std::size_t problem_index);
+  /// Asks where a part belongs, in a menu below `button`, or applies the quick fix as one undo
+  /// command. Without either, asks to show the problem.
+  void apply_fix(std::size_t problem_index, QWidget& button);
 
  Q_SIGNALS:
   void changed();
@@ -31,13 +32,19 @@ class Problems final : public QObject {
  private:
   void refresh();
   const QuickFix* fix_of(std::size_t problem_index) const;
+  /// Returns the relations that would solve the problem, unless its fix is evident.
+  RelationChoices answers_to(std::size_t problem_index) const;
+  QString label_of(const QuickFix& fix) const;
+  void apply(const QuickFix& fix);
   /// Returns the path of the problem's value if a form can edit it, and otherwise an empty path.
   KeyPath field_path_of(std::size_t problem_index) const;
 
   Document& document_;
+  RelationPicker& picker_;
   BackgroundTask fix_search_task_;
   std::vector<Diagnostic> diagnostics_;
   std::vector<std::optional<QuickFix>> fixes_;
+  std::vector<RelationChoices> answers_;  ///< like `fixes_`, for the first problems only
 };
 
 }  // namespace nines::gui

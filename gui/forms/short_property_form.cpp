@@ -119,6 +119,7 @@ void ShortPropertyForm::set_selection(const QStringList& names) {
   if (names == selected_names_ || !pinned_replica_.empty()) return;
   commit_pending_edit();
   selected_names_ = names;
+  refused_values_.clear();
   edits_all_in_name_range_ = true;
   rebuild();
 }
@@ -145,21 +146,6 @@ bool ShortPropertyForm::write_typed_value(EditableYamlText& edit, const KeyPath&
   return set_uncited_value(edit, path, value.starts_with('{') ? value : yaml_scalar(value, true));
 }
 
-void ShortPropertyForm::write_value(KeyPath path, const QString& name, const std::string& value) {
-  const std::string element = to_utf8(selected_names_.value(0));
-  apply_form_edit(tr("Set %1").arg(name), [&](EditableYamlText& edit) {
-    if (const std::vector<std::string> members = members_sharing(path); !members.empty()) {
-      return edit_entries_of(edit, members, [&](KeyPath entry) {
-        entry.insert(entry.end(), path.begin() + 2, path.end());
-        return write_typed_value(edit, entry, value);
-      });
-    }
-    if (!edits_all_in_name_range_ && split_from_name_range(edit, element))
-      path[1] = to_utf8(display_name(element));
-    return write_typed_value(edit, path, value);
-  });
-}
-
 void ShortPropertyForm::add_full_width_widget(QWidget* widget, int top_margin) {
   widget->setContentsMargins(0, top_margin, 0, 0);
   grid_->addWidget(widget, grid_->rowCount(), 0, 1, 3);
@@ -181,6 +167,7 @@ void ShortPropertyForm::add_labelled_row(const QString& label, QWidget* field) {
   const int row = grid_->rowCount();
   grid_->addWidget(caption, row, 0);
   grid_->addWidget(field, row, 1, 1, 2);
+  if (qobject_cast<QLineEdit*>(field) != nullptr) add_problem_note();
 }
 
 void ShortPropertyForm::add_section_title(const QString& title) {
@@ -189,12 +176,14 @@ void ShortPropertyForm::add_section_title(const QString& title) {
   add_full_width_widget(label, kSpacing);
 }
 
-void ShortPropertyForm::add_note(const QString& text) {
-  auto* label = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+QLabel* ShortPropertyForm::add_note(const QString& text, QColor Theme::*color) {
+  auto* label = new ThemedLabel(FontSize::caption, FontWeight::normal, color);
   label->setObjectName(kNoteName);
   label->setText(text);
   label->setWordWrap(true);
   add_full_width_widget(label, 0);
+  if (text.isEmpty()) label->hide();
+  return label;
 }
 
 QPushButton* ShortPropertyForm::add_button(const QString& text, const QString& object_name) {
@@ -222,8 +211,11 @@ QLineEdit* ShortPropertyForm::make_line_edit(const KeyPath& path, const QString&
                                              const QString& source_text,
                                              const QString& display_text,
                                              const ValueWriter& write) {
-  auto* field =
-      new SourceOnFocusLineEdit(source_text, display_text.isEmpty() ? source_text : display_text);
+  const std::optional<WrongValue> wrong = wrong_value_at(path);
+  if (wrong) problems_of_row_ << wrong->problem;
+  auto* field = wrong ? new SourceOnFocusLineEdit(wrong->typed, wrong->typed)
+                      : new SourceOnFocusLineEdit(
+                            source_text, display_text.isEmpty() ? source_text : display_text);
   field->setAccessibleName(name);
   field->setProperty(kPathProperty, to_string_list(path));
   field->setContextMenuPolicy(Qt::CustomContextMenu);
@@ -235,14 +227,8 @@ QLineEdit* ShortPropertyForm::make_line_edit(const KeyPath& path, const QString&
                     [this](const VariedValue& value) { Q_EMIT vary_requested(value); });
     menu->popup(field->mapToGlobal(at));
   });
-  connect(field, &QLineEdit::editingFinished, this, [this, field, path, name, write] {
-    if (!field->isModified()) return;
-    field->setModified(false);
-    const std::string value = to_utf8(field->text().trimmed());
-    if (!write) return write_value(path, name, value);
-    apply_form_edit(tr("Set %1").arg(name),
-                    [&](EditableYamlText& edit) { return write(edit, value); });
-  });
+  connect(field, &QLineEdit::editingFinished, this,
+          [this, field, path, write] { commit_field(*field, path, write); });
   return field;
 }
 
@@ -315,9 +301,8 @@ void ShortPropertyForm::add_service_rows() {
                 [this, path](EditableYamlText& edit, const std::string& typed) {
                   const TypedValue value =
                       typed.empty() ? TypedValue{} : read_typed_availability(to_qstring(typed));
-                  if (value.error.isEmpty()) return write_typed_value(edit, path, value.text);
-                  Q_EMIT status_message(value.error);
-                  return true;
+                  return value.error.isEmpty() ? write_typed_value(edit, path, value.text)
+                                               : refuse(value.error);
                 });
 }
 
@@ -336,9 +321,8 @@ void ShortPropertyForm::add_price_rows(const TopologyComponent& component,
                         : parse_price(typed, design_currency(document_.displayed_topology()),
                                       is_purchase ? "" : "month");
       if (!price) {
-        Q_EMIT status_message(
+        return refuse(
             tr("“%1” is not a price. Type an amount, such as 4000.").arg(to_qstring(typed)));
-        return true;
       }
       std::vector<std::string> names{name};
       if (edits_all_in_name_range_ && location.name_range_size > 1 &&
@@ -567,7 +551,11 @@ void ShortPropertyForm::update_or_replace_form(QWidget* form) {
   }
   const QList<QLabel*> notes = widget()->findChildren<QLabel*>(kNoteName);
   const QList<QLabel*> new_notes = form->findChildren<QLabel*>(kNoteName);
-  for (qsizetype i = 0; i < notes.size(); ++i) notes[i]->setText(new_notes[i]->text());
+  for (qsizetype i = 0; i < notes.size(); ++i) {
+    notes[i]->setText(new_notes[i]->text());
+    notes[i]->setToolTip(new_notes[i]->toolTip());
+    notes[i]->setVisible(!notes[i]->text().isEmpty());
+  }
   delete form;
 }
 

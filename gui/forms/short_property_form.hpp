@@ -3,17 +3,20 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include <QGridLayout>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollArea>
 
 #include "gui/document/document.hpp"
 #include "gui/forms/vary_dialog.hpp"
+#include "gui/style/theme.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
 
 namespace nines::gui {
@@ -43,7 +46,6 @@ class ShortPropertyForm final : public QScrollArea {
   void clone_requested();
   void what_if_requested(const QString& element, QPoint global_pos);
   void selection_requested(const QString& element);
-  void status_message(const QString& message);
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -66,7 +68,11 @@ class ShortPropertyForm final : public QScrollArea {
 
   void add_title(const QString& title, const QString& note);
   void add_section_title(const QString& title);
-  void add_note(const QString& text);
+  /// An empty note is hidden, so that its text can come and go without changing the form's
+  /// structure.
+  QLabel* add_note(const QString& text, QColor Theme::*color = &Theme::muted_text);
+  /// Adds a note with what is wrong in the fields that were made since the last such note.
+  void add_problem_note();
   void add_full_width_widget(QWidget* widget, int top_margin);
   void add_labelled_row(const QString& label, QWidget* field);
   QPushButton* add_button(const QString& text, const QString& object_name);
@@ -102,6 +108,15 @@ class ShortPropertyForm final : public QScrollArea {
   void add_name_range_scope_row(const YamlEntryLocation& location);
   void add_component_buttons(std::size_t component);
 
+  /// What the user typed into a field, and why it is wrong.
+  struct WrongValue {
+    QString typed;
+    QString problem;
+  };
+  std::optional<WrongValue> wrong_value_at(const KeyPath& path) const;
+  /// Called by a `ValueWriter` that leaves the design as it is, because of `problem`.
+  bool refuse(const QString& problem);
+  void commit_field(QLineEdit& field, const KeyPath& path, const ValueWriter& write);
   void write_value(KeyPath path, const QString& name, const std::string& value);
   void apply_form_edit(const QString& description,
                        const std::function<bool(EditableYamlText&)>& edit);
@@ -111,6 +126,9 @@ class ShortPropertyForm final : public QScrollArea {
   std::string pinned_replica_;           ///< set while this replica's stream is being edited
   bool edits_all_in_name_range_ = true;  ///< false: edit only web-2 of `web-[1..4]`
   bool needs_rebuild_ = true;
+  QString refusal_;                               ///< by the writer that ran last
+  std::map<KeyPath, WrongValue> refused_values_;  ///< until they are corrected or deselected
+  QStringList problems_of_row_;
   QGridLayout* grid_ = nullptr;
   QLayout* buttons_ = nullptr;
 };

@@ -1,5 +1,6 @@
 // `ShortPropertyForm`: the failure modes of one component, or of all members of a group.
 #include <algorithm>
+#include <cmath>
 
 #include <QGridLayout>
 #include <QLineEdit>
@@ -9,7 +10,10 @@
 #include "gui/forms/short_property_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
+#include "gui/style/typed_values.hpp"
+#include "topologies/document/parts.hpp"
 #include "topologies/editing/changes/tiers.hpp"
+#include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
 namespace {
@@ -17,8 +21,8 @@ namespace {
 /// Returns the first of `keys` that the failure mode sets explicitly, or else the first key.
 std::string first_explicitly_set_key(const Settings& mode,
                                      std::initializer_list<const char*> keys) {
-  const auto it =
-      std::ranges::find_if(keys, [&](const char* key) { return mode.is_explicit(key); });
+  const auto it = std::ranges::find_if(
+      keys, [&](const char* key) { return mode.is_explicit(key) || mode.is_invalid(key); });
   return it == keys.end() ? *keys.begin() : *it;
 }
 
@@ -26,11 +30,31 @@ QString format_mean(const Settings& mode, const std::string& key) {
   if (!mode.is_explicit(key)) return {};
   const Setting& setting = mode.at(key);
   const auto* const distribution = std::get_if<DistributionPtr>(&setting.value);
-  if (distribution == nullptr || !*distribution) {
-    return key.starts_with("mtt") ? to_qstring(setting.source_text)
-                                  : field_label(key) + " " + to_qstring(setting.source_text);
+  const QString written = to_qstring(setting.source_text).section(" (", 0, 0);  // without its range
+  if (distribution == nullptr || !*distribution)
+    return key.starts_with("mtt") ? written : field_label(key) + " " + written;
+  const double mean_s = (*distribution)->mean();
+  const QString rounded = to_qstring(ui_localiser().rough_duration(mean_s));
+  const double rounded_s =
+      parse_quantity(in_file_notation(rounded), Dimension::duration).value.value_or(0.0);
+  // A mean that the user typed must not come back as another number.
+  return key.starts_with("mtt") && std::abs(rounded_s - mean_s) > 1e-9 * mean_s ? written : rounded;
+}
+
+/// Returns the citation of the value of `key`; "" if it has none.
+QString citation_of(const Topology& topology, const Settings& mode, const std::string& key) {
+  if (!mode.is_explicit(key)) return {};
+  for (const NumericModelInput& input : topology.resolved_document->inputs) {
+    if (input.span.begin != mode.at(key).value_span.begin) continue;
+    return input.is_guess() ? ShortPropertyForm::tr("a round estimate")
+                            : to_qstring(input.citation);
   }
-  return format_duration((*distribution)->mean()).section(QChar(0x00A0), 0, is_korean_ui() ? 0 : 1);
+  return {};
+}
+
+/// Keeps the kind of evidence, the authors and the venue, which come first.
+QString short_citation(const QString& citation) {
+  return citation.section(';', 0, 0).section(',', 0, 1);
 }
 
 const Settings* find_failure_mode(const TopologyComponent& component, const std::string& name) {
@@ -96,6 +120,7 @@ void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, con
     name->setText(to_qstring(mode.name.name));
     grid_->addWidget(name, row, 0);
     int column = 1;
+    QStringList citations;
     for (const std::string& key :
          {first_explicitly_set_key(mode.settings, {"mttf", "time_to_failure", "afr", "fit",
                                                    "failure_rate", "reliability", "availability"}),
@@ -116,11 +141,29 @@ void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, con
           is_mixed ? QString() : format_mean(mode.settings, key));
       if (is_mixed) field->setPlaceholderText(tr("Mixed"));
       grid_->addWidget(field, row, column++);
+      if (!is_mixed) citations << citation_of(document_.displayed_topology(), mode.settings, key);
     }
+    add_problem_note();
+    citations.removeAll(QString());
+    citations.removeDuplicates();
+    QStringList short_citations;
+    for (const QString& citation : citations) short_citations << short_citation(citation);
+    short_citations.removeDuplicates();
+    add_note(citations.isEmpty() ? QString() : tr("Source: %1").arg(short_citations.join("; ")))
+        ->setToolTip("<p>" + citations.join('\n').toHtmlEscaped().replace('\n', "<p>"));
   }
   QPushButton* const add_mode_button = make_button(ButtonRole::link, "add-failure");
   add_mode_button->setText(tr("Add failure mode"));
   grid_->addWidget(add_mode_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
+  const PartsCatalogueEntry* const part =
+      component.kind == nullptr ? nullptr : typical_part_of_kind(component.kind->schema.name);
+  if (part != nullptr && !component.spec->failures && path[0] == "components" &&
+      component.candidate_hosts.empty()) {
+    connect(add_mode_button, &QPushButton::clicked, this, [this, path, part] {
+      write_value({path[0], path[1], "part"}, to_qstring(part->name), part->name);
+    });
+    return;
+  }
   std::string name = component.has_network_role(NetworkRole::domain) ? "power" : "hardware";
   const auto is_taken = [&](const FailureSpec& mode) { return mode.name.name == name; };
   for (int number = 2; std::ranges::any_of(component.failure_modes(), is_taken); ++number)

@@ -80,8 +80,10 @@ void LessonFlow::on_design_changed() {
       widgets_.lesson.step().action != StepAction::design_exercise)
     return;
   LessonProgress& progress = widgets_.lesson.progress();
-  if (!is_opening_document_)
+  if (!is_opening_document_) {
     progress.edited_yaml_by_step[progress.step_index] = widgets_.document.text();
+    progress.all_attempts_saved = false;
+  }
   grading_task_.cancel();
   widgets_.scene.label_links();
   widgets_.lesson.clear_grade();

@@ -54,7 +54,10 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   end_button_ = make_button(ButtonRole::link, "end-lesson");
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(2 * kSpacing, 2 * kSpacing, 2 * kSpacing, 2 * kSpacing);
-  layout->addWidget(title_label_);
+  auto* title_row = new QHBoxLayout;
+  title_row->addWidget(title_label_, 1);
+  title_row->addWidget(save_button_, 0, Qt::AlignTop);
+  layout->addLayout(title_row);
   layout->addWidget(text_view_, 1);
   layout->addWidget(question_box_);
   layout->addWidget(exercise_box_);
@@ -70,7 +73,10 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   connect(back_button_, &QPushButton::clicked, this, &LessonPanel::previous_step);
   connect(next_button_, &QPushButton::clicked, this, &LessonPanel::next_step);
   connect(end_button_, &QPushButton::clicked, this, &LessonPanel::end_lesson_requested);
+  connect(save_button_, &QPushButton::clicked, this, &LessonPanel::save_requested);
   retranslator_.add_text_setter([this] {
+    save_button_->setText(tr("Save…"));
+    save_button_->setToolTip(tr("Saves your answers so far. Open the file later to continue."));
     end_button_->setText(tr("End lesson"));
     back_button_->setText(tr("Back"));
     next_button_->setText(tr("Next"));
@@ -100,6 +106,21 @@ void LessonPanel::begin_lesson(Lesson lesson) {
   progress_ = std::make_unique<LessonProgress>(std::move(lesson));
   show();
   go_to_step(0);
+}
+
+void LessonPanel::resume(const GradedSubmission& saved) {
+  if (!is_active()) return;
+  progress_->homework = saved.homework;
+  std::size_t last_begun = 0;
+  for (std::size_t i = 0; i < lesson().steps.size(); ++i) {
+    const StudentStepAttempt& attempt = saved.homework.attempts[i];
+    if (attempt.is_empty()) continue;
+    last_begun = i;
+    progress_->edited_yaml_by_step[i] = attempt.design_yaml;
+    if (attempt.answer_index || attempt.submission_count > 0)
+      progress_->grades[i] = saved.grades[i];
+  }
+  go_to_step(last_begun);
 }
 
 void LessonPanel::go_to_step(std::size_t step) {

@@ -13,6 +13,8 @@
 #include "gui/lessons/lesson_text_view.hpp"
 #include "gui/lessons/progress.hpp"
 #include "gui/style/retranslator.hpp"
+#include "gui/style/style.hpp"
+#include "studies/lesson/submissions.hpp"
 
 namespace nines::gui {
 
@@ -24,6 +26,8 @@ class LessonPanel final : public QWidget {
  public:
   explicit LessonPanel(QWidget* parent = nullptr);
   void begin_lesson(Lesson lesson);
+  /// Restores saved answers, and goes to the last step that has one.
+  void resume(const GradedSubmission& saved);
   bool is_active() const { return progress_ != nullptr; }
   LessonProgress& progress() { return *progress_; }
   const Lesson& lesson() const { return progress_->lesson; }
@@ -47,6 +51,7 @@ class LessonPanel final : public QWidget {
   void step_started();
   void step_action_requested();
   void end_lesson_requested();
+  void save_requested();
   /// Emitted after the last step, if the lesson has a score to show.
   void last_step_completed();
   void lesson_closed();
@@ -82,6 +87,7 @@ class LessonPanel final : public QWidget {
   QPushButton* back_button_;
   QPushButton* next_button_;
   QPushButton* end_button_;
+  QPushButton* save_button_ = make_button(ButtonRole::link, "save-answers");
 };
 
 }  // namespace nines::gui

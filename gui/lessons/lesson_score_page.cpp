@@ -104,7 +104,15 @@ void LessonScorePage::save_score_sheet(const QString& path) const {
 }
 
 void LessonScorePage::save_homework(const QString& path) const {
-  report::write_output(to_utf8(path), format_homework(progress_->lesson, progress_->homework));
+  report::write_output(to_utf8(path),
+                       format_homework(progress_->lesson, progress_->homework_with_drafts()));
+}
+
+QString LessonScorePage::save_answers() {
+  status_label_->clear();
+  save_with_dialog(tr("Save answers"), ".homework.yaml", tr("Homework (*.yaml)"),
+                   &LessonScorePage::save_homework);
+  return status_label_->text();
 }
 
 void LessonScorePage::save_with_dialog(const QString& title, const QString& extension,

@@ -19,6 +19,9 @@ class LessonScorePage final : public QWidget {
   /// These two functions throw std::runtime_error if the file cannot be written.
   void save_score_sheet(const QString& path) const;
   void save_homework(const QString& path) const;
+  /// Asks for a file, and saves the answers so far. Returns what to tell the student.
+  QString save_answers();
+  void set_student_name(const QString& name) { student_name_edit_->setText(name); }
 
  Q_SIGNALS:
   void back_requested();

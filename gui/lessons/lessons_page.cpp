@@ -47,13 +47,24 @@ LessonsPage::LessonsPage(RecentLessons recent_lessons)
                                    load_first_lesson_topology);
   auto* header = new QHBoxLayout;
   header->addWidget(title, 1);
+  const auto add_action_button = [this, header](const char* action) {
+    QPushButton* const button = make_button(ButtonRole::link, action);
+    header->addWidget(button);
+    connect(button, &QPushButton::clicked, this,
+            [this, action] { Q_EMIT action_requested(action); });
+    return button;
+  };
+  QPushButton* const exercise_button = add_action_button("set-exercise");
+  QPushButton* const grade_button = add_action_button("grade");
   header->addWidget(open_file_button);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(3 * kSpacing, 2 * kSpacing, 2 * kSpacing, 0);
   layout->setSpacing(kSpacing);
   layout->addLayout(header);
   layout->addWidget(lesson_list_, 1);
-  retranslator_.add_text_setter([this, title, open_file_button] {
+  retranslator_.add_text_setter([this, title, open_file_button, exercise_button, grade_button] {
+    exercise_button->setText(tr("Set an exercise…"));
+    grade_button->setText(tr("Grade a folder…"));
     open_file_button->setText(tr("Open a file…"));
     title->setText(tr("Lessons"));
     lesson_list_->setAccessibleName(tr("Lessons"));
@@ -107,6 +118,15 @@ void LessonsPage::remember_lesson(const Lesson& lesson) {
   thumbnails_->clear();  // the file may have been edited since it was last opened
   // Deferred, because the list may be emitting a click signal for an item that would be deleted.
   QTimer::singleShot(0, this, &LessonsPage::populate_lesson_list);
+}
+
+QStringList LessonsPage::lesson_paths() const {
+  QStringList paths;
+  for (const RecentLessons::Entry& entry : recent_lessons_.entries()) paths << entry.path;
+  for (const char* language : {"en", "ko"}) {
+    for (const std::string& path : bundled_lesson_paths(language)) paths << to_qstring(path);
+  }
+  return paths;
 }
 
 void LessonsPage::populate_lesson_list() {

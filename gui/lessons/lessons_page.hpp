@@ -16,11 +16,14 @@ class LessonsPage final : public QWidget {
   explicit LessonsPage(RecentLessons recent_lessons);
   /// Adds a lesson that was opened from a file to the list, also for later sessions.
   void remember_lesson(const Lesson& lesson);
+  /// Returns the remembered lessons, then the bundled ones in all languages.
+  QStringList lesson_paths() const;
   QListWidget* lesson_list() const { return lesson_list_; }
 
  Q_SIGNALS:
   void lesson_requested(const QString& path);
   void open_file_requested();
+  void action_requested(const QString& name);
 
  protected:
   void changeEvent(QEvent* event) override;

@@ -18,8 +18,17 @@ struct LessonProgress {
   StepGrades grades;
   std::vector<std::string> edited_yaml_by_step;  ///< the student's design; empty if unedited
   std::size_t step_index = 0;
-  bool all_attempts_saved = true;  ///< no attempt recorded since the last save, print or hand-in
+  bool all_attempts_saved = true;  ///< no attempt or edit since the last save, print or hand-in
 
+  /// Returns the answers to save. An unsolved exercise has its latest design, even if unchecked.
+  HomeworkSubmission homework_with_drafts() const {
+    HomeworkSubmission saved = homework;
+    for (std::size_t i = 0; i < saved.attempts.size(); ++i) {
+      if (!edited_yaml_by_step[i].empty() && !earns_point(saved.attempts[i], grades[i]))
+        saved.attempts[i].design_yaml = edited_yaml_by_step[i];
+    }
+    return saved;
+  }
   const LessonStep& current_step() const { return lesson.steps[step_index]; }
   StudentStepAttempt& current_attempt() { return homework.attempts[step_index]; }
   std::optional<Grade>& current_grade() { return grades[step_index]; }

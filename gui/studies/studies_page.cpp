@@ -12,12 +12,14 @@
 #include <QToolTip>
 #include <QVBoxLayout>
 
+#include "engine/base/text.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/study/design_cache.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/document_edit.hpp"
+#include "topologies/language/reader.hpp"
 
 namespace nines::gui {
 namespace {
@@ -60,12 +62,22 @@ StudiesPage::StudiesPage() {
   column->setContentsMargins(4 * kSpacing, kSpacing, 4 * kSpacing, 0);
   column->addLayout(make_toolbar());
   column->addWidget(status_);
+  column->addWidget(examples_, 1);
   column->addWidget(content_, 1);
   column->addStretch();
   connect(&job_, &StudyJob::changed, this, [this] {
     if (std::exchange(results_, job_.results()) != job_.results()) update_choices();
     update_toolbar();
   });
+  examples_->setObjectName("bundled-studies");
+  examples_->setFrameShape(QFrame::NoFrame);
+  const auto run_example = [this](const QListWidgetItem* item) {
+    // A double click also counts as a click, which has hidden the list by then.
+    if (examples_->isVisible()) open(item->data(Qt::UserRole).toString());
+  };
+  connect(examples_, &QListWidget::itemClicked, this, run_example);
+  connect(examples_, &QListWidget::itemActivated, this, run_example);
+  list_bundled_studies();
   update_choices();
   update_toolbar();
 }
@@ -77,7 +89,8 @@ QLayout* StudiesPage::make_toolbar() {
   progress_->setFixedSize(120, kSpacing);
   row->addWidget(title_, 1);
   row->addWidget(progress_);
-  for (QWidget* const button : {open_button_, save_button_, export_button_, stop_button_})
+  for (QWidget* const button :
+       {examples_button_, open_button_, save_button_, export_button_, stop_button_})
     row->addWidget(button);
   connect(open_button_, &QPushButton::clicked, this, [this] {
     const QString path =
@@ -88,13 +101,9 @@ QLayout* StudiesPage::make_toolbar() {
   connect(save_button_, &QPushButton::clicked, this, [this] {
     save_with_dialog("sweep.yaml", tr("Studies (*.yaml)"), &StudiesPage::save_study);
   });
-  connect(export_button_, &QPushButton::clicked, this, [this] {
-    QString filter = tr("Table of all measures (*.csv)") + ";;" + picture_file_filter();
-    if (job_.own_study() != nullptr && !job_.is_running())
-      filter += ";;" + tr("Store, to resume elsewhere (*.db)");
-    save_with_dialog(to_qstring(results_->study().name) + ".csv", filter,
-                     &StudiesPage::export_results);
-  });
+  connect(export_button_, &QPushButton::clicked, this, &StudiesPage::prompt_export);
+  examples_button_->setCheckable(true);
+  connect(examples_button_, &QPushButton::clicked, this, &StudiesPage::update_toolbar);
   connect(stop_button_, &QPushButton::clicked, this,
           [this] { job_.is_running() ? job_.stop() : job_.resume(); });
   return row;
@@ -131,11 +140,17 @@ void StudiesPage::open(const QString& path) {
     Q_EMIT status_message(tr("%1 is neither a study nor a store.").arg(path));
     return;
   }
+  if (!confirm_discard_results()) return;
+  exported_design_count_ = 0;
+  examples_button_->setChecked(false);
   is_unsaved_sweep_ = false;
   is_sqlite_file(to_utf8(path)) ? job_.watch(path) : job_.run(load_study_file(to_utf8(path)));
 }
 
 void StudiesPage::run_sweep(LoadedStudy sweep) {
+  if (!confirm_discard_results()) return;
+  exported_design_count_ = 0;
+  examples_button_->setChecked(false);
   is_unsaved_sweep_ = true;
   job_.run(std::move(sweep));
 }
@@ -143,9 +158,10 @@ void StudiesPage::run_sweep(LoadedStudy sweep) {
 void StudiesPage::update_toolbar() {
   const int total = results_ ? static_cast<int>(results_->statuses.size()) : 0;
   const int done = results_ ? static_cast<int>(results_->done_count()) : 0;
-  QString status = job_.is_running() ? tr("Loading…")
-                                     : tr("Open a study or a store. Or right-click a number of the "
-                                          "design, and choose “Vary this…”.");
+  QString status = job_.is_running()
+                       ? tr("Loading…")
+                       : tr("Click an example to run it, or open a study or a store. Or "
+                            "right-click a number of the design, and choose “Vary this…”.");
   if (results_) {
     status =
         tr("Designs finished: %1 of %2. Click a point to open its design.").arg(done).arg(total);
@@ -170,7 +186,11 @@ void StudiesPage::update_toolbar() {
   export_button_->setVisible(results_ != nullptr);
   stop_button_->setText(job_.is_running() ? tr("Stop") : tr("Resume"));
   stop_button_->setVisible(job_.own_study() != nullptr && (job_.is_running() || done < total));
-  content_->setVisible(results_ != nullptr);
+  examples_button_->setText(examples_button_->isChecked() ? tr("Back to the results")
+                                                          : tr("Examples"));
+  examples_button_->setVisible(results_ != nullptr);
+  examples_->setVisible(results_ ? examples_button_->isChecked() : !job_.is_running());
+  content_->setVisible(results_ != nullptr && !examples_button_->isChecked());
 }
 
 StoredResults::Measure StudiesPage::measure() const {
@@ -201,6 +221,9 @@ void StudiesPage::update_choices() {
   measure_box_->clear();
   set_combo_entries(*measure_box_, titles,
                     chosen == measures_.end() ? 0 : static_cast<int>(chosen - measures_.begin()));
+  // Two designs show which measures vary. From then on, only the user changes the measure.
+  if (!chosen_measure_ && !measures_.empty() && results_->done_count() > 1)
+    chosen_measure_ = measure();
   const QStringList kind_names{tr("Curves"), tr("Heat map"), tr("Tornado chart")};
   for (const report::SweepChartKind kind : report::suitable_chart_kinds(results_->study()))
     kinds << kind_names[static_cast<int>(kind)];
@@ -291,7 +314,7 @@ void StudiesPage::open_design(std::size_t design) {
 }
 
 void StudiesPage::save_with_dialog(const QString& default_name, const QString& filter,
-                                   void (StudiesPage::*write)(const QString&) const) {
+                                   void (StudiesPage::*write)(const QString&)) {
   const QString path = QFileDialog::getSaveFileName(this, {}, default_name, filter);
   if (path.isEmpty()) return;
   try {
@@ -303,7 +326,7 @@ void StudiesPage::save_with_dialog(const QString& default_name, const QString& f
 }
 
 /// The design may have changed or never been saved, so the study gets a copy of it as it was run.
-void StudiesPage::save_study(const QString& path) const {
+void StudiesPage::save_study(const QString& path) {
   const LoadedStudy& sweep = *job_.own_study();
   const LoadResult& base = *sweep.base_topology;
   report::check_output_path(to_utf8(path), {sweep.texts.topology_path});
@@ -319,18 +342,65 @@ void StudiesPage::save_study(const QString& path) const {
   report::write_output(to_utf8(path), study.text());
 }
 
-void StudiesPage::export_results(const QString& path) const {
+void StudiesPage::prompt_export() {
+  QString filter = tr("Table of all measures (*.csv)") + ";;" + picture_file_filter();
+  if (job_.own_study() != nullptr && !job_.is_running())
+    filter += ";;" + tr("Store, to resume elsewhere (*.db)");
+  save_with_dialog(to_qstring(results_->study().name) + ".csv", filter,
+                   &StudiesPage::export_results);
+}
+
+void StudiesPage::export_results(const QString& path) {
   report::check_output_path(to_utf8(path), {to_utf8(job_.store_path())});
-  if (path.endsWith(".csv", Qt::CaseInsensitive))
-    return report::write_output(to_utf8(path), report::stored_results_csv(*results_));
-  if (!path.endsWith(".db") || job_.own_study() == nullptr || job_.is_running())
+  if (path.endsWith(".csv", Qt::CaseInsensitive)) {
+    report::write_output(to_utf8(path), report::stored_results_csv(*results_));
+  } else if (!path.endsWith(".db") || job_.own_study() == nullptr || job_.is_running()) {
     return save_chart(shown_chart_.chart, light_theme(), path);
-  if (QFile store(job_.store_path()); !store.copy(path))
+  } else if (QFile store(job_.store_path()); !store.copy(path)) {
     throw std::runtime_error(to_utf8(path + ": " + store.errorString()));
+  }
+  exported_design_count_ = results_->done_count();
+}
+
+bool StudiesPage::confirm_discard_results() {
+  const auto has_unsaved_results = [this] {
+    return job_.own_study() != nullptr && results_ &&
+           results_->done_count() > exported_design_count_;
+  };
+  if (!has_unsaved_results()) return true;
+  const QMessageBox::StandardButton answer = ask_about_results();
+  if (answer == QMessageBox::Save) prompt_export();
+  return answer == QMessageBox::Discard || !has_unsaved_results();
+}
+
+QMessageBox::StandardButton StudiesPage::show_results_dialog() {
+  QMessageBox box(
+      QMessageBox::Question, tr("Unsaved study"),
+      tr("The results of “%1” have not been exported, and will be lost.").arg(title_->text()),
+      QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
+  box.setTextFormat(Qt::PlainText);
+  box.button(QMessageBox::Save)->setText(tr("Export…"));
+  box.button(QMessageBox::Discard)->setText(tr("Discard"));
+  return static_cast<QMessageBox::StandardButton>(box.exec());
+}
+
+void StudiesPage::list_bundled_studies() {
+  examples_->clear();
+  examples_->setAccessibleName(tr("Examples"));
+  for (const std::string& name : study_library_names()) {
+    const std::string path = study_library_path(name);
+    const EditableYamlText study(read_text_file(path, kMaxDocumentBytes).text);
+    const YamlValue* const title = study.find({"title"});
+    auto* const item = new QListWidgetItem(
+        title == nullptr ? to_qstring(name) : translate_text(title->text, "library"), examples_);
+    item->setData(Qt::UserRole, to_qstring(path));
+    item->setSizeHint({0, scaled_px(32)});
+  }
 }
 
 void StudiesPage::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) {
+    list_bundled_studies();
     update_choices();
     update_toolbar();
   }

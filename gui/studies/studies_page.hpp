@@ -2,6 +2,8 @@
 #pragma once
 
 #include <QComboBox>
+#include <QListWidget>
+#include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSortFilterProxyModel>
@@ -25,6 +27,12 @@ class StudiesPage final : public QWidget {
   void open(const QString& path);
   /// Runs a study that has no file yet.
   void run_sweep(LoadedStudy sweep);
+  /// Returns true if the results may go: none are unsaved, or the user saves or gives them up.
+  bool confirm_discard_results();
+  /// Asks what to do with unsaved results. Tests replace it.
+  std::function<QMessageBox::StandardButton()> ask_about_results = [this] {
+    return show_results_dialog();
+  };
   const StudyJob& job() const { return job_; }
   const report::SweepChart& shown_chart() const { return shown_chart_; }
 
@@ -38,6 +46,9 @@ class StudiesPage final : public QWidget {
 
  private:
   QLayout* make_toolbar();
+  void list_bundled_studies();
+  QMessageBox::StandardButton show_results_dialog();
+  void prompt_export();
   void set_up_table();
   void update_toolbar();
   void update_choices();
@@ -47,9 +58,9 @@ class StudiesPage final : public QWidget {
   std::optional<std::size_t> design_at(QPoint chart_position) const;
   void open_design(std::size_t design);
   void save_with_dialog(const QString& default_name, const QString& filter,
-                        void (StudiesPage::*write)(const QString&) const);
-  void save_study(const QString& path) const;
-  void export_results(const QString& path) const;
+                        void (StudiesPage::*write)(const QString&));
+  void save_study(const QString& path);
+  void export_results(const QString& path);
 
   ThemedLabel* title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
   ThemedLabel* status_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
@@ -58,6 +69,8 @@ class StudiesPage final : public QWidget {
   QPushButton* save_button_ = make_button(ButtonRole::link, "study-save");
   QPushButton* export_button_ = make_button(ButtonRole::normal, "study-export");
   QPushButton* stop_button_ = make_button(ButtonRole::outline, "study-stop");
+  QPushButton* examples_button_ = make_button(ButtonRole::link, "study-examples");
+  QListWidget* examples_ = new QListWidget;
   QWidget* content_ = new QWidget;
   QComboBox* measure_box_ = new QComboBox;
   QComboBox* kind_box_ = new QComboBox;
@@ -73,6 +86,7 @@ class StudiesPage final : public QWidget {
   std::optional<StoredResults::Measure> chosen_measure_;  ///< nullopt: the most interesting one
   std::size_t selected_design_ = 0;
   bool is_unsaved_sweep_ = false;
+  std::size_t exported_design_count_ = 0;  ///< finished when the figures were last exported
   report::SweepChart shown_chart_;
   StudyJob job_;
 };

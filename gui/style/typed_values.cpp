@@ -1,8 +1,11 @@
 #include "gui/style/typed_values.hpp"
 
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
 #include "topologies/language/quantity.hpp"
@@ -15,13 +18,39 @@ struct TypedValues {
   Q_DECLARE_TR_FUNCTIONS(TypedValues)
 };
 
+/// Rewrites "every two years" as "2 years", and "half an hour" as "0.5 hour".
+QString with_numbers_as_digits(const QString& typed) {
+  static const std::vector<std::pair<QRegularExpression, QString>> kPhrases = [] {
+    std::vector<std::pair<QRegularExpression, QString>> phrases;
+    const auto add = [&](const QString& pattern, const QString& replacement) {
+      phrases.emplace_back(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption),
+                           replacement);
+    };
+    add("^((about|around|every|once|in) +)+(?=\\S+ +\\S|[0-9])|^약 *|마다$|에 한 ?번$", "");
+    add("^(every|once per) +", "1 ");
+    add("^half an? +", "0.5 ");
+    add("^(an? +|한 *)", "1 ");
+    add("^(daily|nightly|하루)$", "1d");
+    int number = 0;
+    for (const char* word :
+         {"one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"})
+      add(QStringLiteral("^%1 +").arg(word), QStringLiteral("%1 ").arg(++number));
+    return phrases;
+  }();
+  QString text = typed;
+  for (const auto& [pattern, replacement] : kPhrases) text.replace(pattern, replacement);
+  return text;
+}
+
 }  // namespace
 
 std::optional<std::string> read_typed_quantity(const QString& typed, Dimension dimension,
                                                const std::string& default_unit) {
-  QString spelled = typed;
+  QString spelled = with_numbers_as_digits(typed);
   for (const auto& [korean, unit] : {std::pair("년", "y"),
                                      {"개월", "month"},
+                                     {"주일", " weeks"},
+                                     {"주", " weeks"},
                                      {"일", "d"},
                                      {"시간", "h"},
                                      {"분", "min"},
@@ -34,6 +63,13 @@ std::optional<std::string> read_typed_quantity(const QString& typed, Dimension d
     if (!text.empty()) return text;
   }
   return std::nullopt;
+}
+
+std::string in_file_notation(const QString& typed) {
+  if (std::ranges::none_of(typed, [](QChar c) { return c.isLetter(); })) return to_utf8(typed);
+  const std::optional<std::string> quantity = read_typed_quantity(typed, Dimension::duration);
+  return quantity ? with_time_symbols(*quantity)
+                  : read_typed_quantity(typed, Dimension::rate).value_or(to_utf8(typed));
 }
 
 TypedValue read_typed_availability(const QString& typed) {

@@ -20,6 +20,8 @@ struct TypedValue {
 /// `dimension`.
 std::optional<std::string> read_typed_quantity(const QString& typed, Dimension dimension,
                                                const std::string& default_unit = {});
+/// Returns a duration or a rate in the notation of the file, and any other text as it is.
+std::string in_file_notation(const QString& typed);
 /// Reads an availability objective. A bare number is a percentage.
 TypedValue read_typed_availability(const QString& typed);
 /// Reads a duration above zero.

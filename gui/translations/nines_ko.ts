@@ -1610,6 +1610,14 @@
         <source>Make redundant</source>
         <translation>이 구성 요소 이중화</translation>
     </message>
+    <message>
+        <source>a round estimate</source>
+        <translation>어림값</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>출처: %1</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::CanvasView</name>
@@ -1686,10 +1694,6 @@
         <translation>복제 스트림 추가</translation>
     </message>
     <message>
-        <source>Link %1 to %2</source>
-        <translation>%1, %2 연결</translation>
-    </message>
-    <message>
         <source>Move</source>
         <translation>이동</translation>
     </message>
@@ -1736,6 +1740,10 @@
     <message>
         <source>Delete %1 items</source>
         <translation>%1개 삭제</translation>
+    </message>
+    <message>
+        <source>First select a component or a group.</source>
+        <translation>먼저 구성 요소나 그룹을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -2277,6 +2285,10 @@
         <source>Saved as %1.</source>
         <translation>%1 파일로 저장했습니다.</translation>
     </message>
+    <message>
+        <source>Save answers</source>
+        <translation>답안 저장</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonPanel</name>
@@ -2356,6 +2368,14 @@
         <source>Skip</source>
         <translation>건너뛰기</translation>
     </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Saves your answers so far. Open the file later to continue.</source>
+        <translation>지금까지의 답안을 저장합니다. 나중에 그 파일을 열면 이어서 할 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonsPage</name>
@@ -2370,6 +2390,14 @@
     <message>
         <source>Open a file…</source>
         <translation>파일 열기…</translation>
+    </message>
+    <message>
+        <source>Set an exercise…</source>
+        <translation>과제 만들기…</translation>
+    </message>
+    <message>
+        <source>Grade a folder…</source>
+        <translation>폴더 채점…</translation>
     </message>
 </context>
 <context>
@@ -2702,6 +2730,42 @@
         <source>Exported the diagram to %1.</source>
         <translation>구성도를 내보냈습니다: %1</translation>
     </message>
+    <message>
+        <source>Ca&amp;ble to…</source>
+        <translation>케이블 연결(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>&amp;Calls…</source>
+        <translation>호출 대상(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Needs…</source>
+        <translation>의존 대상(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Runs on…</source>
+        <translation>실행할 호스트(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Keeps its &amp;data on…</source>
+        <translation>데이터를 둘 곳(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Backs &amp;up to…</source>
+        <translation>백업할 곳(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>&amp;Put in the path…</source>
+        <translation>경로에 넣기(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Set an &amp;exercise…</source>
+        <translation>과제 만들기(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Grade a folder…</source>
+        <translation>폴더 채점(&amp;G)…</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::DesignViews</name>
@@ -2864,8 +2928,28 @@
         <translation>교사용 해설 저장</translation>
     </message>
     <message>
-        <source>Your answers have not been saved or handed in. You can do that at the end of the lesson. End the lesson anyway?</source>
-        <translation>푼 문제를 저장하거나 제출하지 않았습니다. 마지막 페이지에서 할 수 있습니다. 그래도 실습을 끝낼까요?</translation>
+        <source>Your answers have not been saved or handed in. End the lesson anyway?</source>
+        <translation>답안을 저장하거나 제출하지 않았습니다. 그래도 실습을 끝낼까요?</translation>
+    </message>
+    <message>
+        <source>%1 holds the answers to a lesson that is not listed here. Open that lesson first.</source>
+        <translation>%1 파일은 목록에 없는 실습의 답안입니다. 그 실습을 먼저 여세요.</translation>
+    </message>
+    <message>
+        <source>An exercise starts from the open design. Draw or open one first.</source>
+        <translation>과제는 열린 설계에서 시작합니다. 먼저 설계를 그리거나 여세요.</translation>
+    </message>
+    <message>
+        <source>Saved %1. Give this file to your students; you can try it under Lessons.</source>
+        <translation>%1 파일로 저장했습니다. 이 파일을 학생에게 나눠 주세요. 실습 탭에서 직접 풀어 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Choose the lesson to grade</source>
+        <translation>채점할 실습 선택</translation>
+    </message>
+    <message>
+        <source>Choose the folder of answers</source>
+        <translation>답안 폴더 선택</translation>
     </message>
 </context>
 <context>
@@ -2925,6 +3009,10 @@
     <message>
         <source>&amp;Lesson</source>
         <translation>실습(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Relation</source>
+        <translation>관계(&amp;R)</translation>
     </message>
 </context>
 <context>
@@ -3228,10 +3316,6 @@
         <translation>스위치</translation>
     </message>
     <message>
-        <source>Storage</source>
-        <translation>스토리지</translation>
-    </message>
-    <message>
         <source>More…</source>
         <translation>더 보기…</translation>
     </message>
@@ -3246,6 +3330,46 @@
     <message>
         <source>Loses power every 3 years on average. Some members of each group move into it.</source>
         <translation>전원이 3년에 1회 고장 납니다. 각 그룹의 구성원을 나누어 받습니다.</translation>
+    </message>
+    <message>
+        <source>Internet lines</source>
+        <translation>인터넷 회선</translation>
+    </message>
+    <message>
+        <source>Two lines. The second takes over after about a minute, as with OpenWrt mwan3.</source>
+        <translation>회선 두 개입니다. OpenWrt mwan3처럼 약 1분 뒤에 두 번째 회선이 이어받습니다.</translation>
+    </message>
+    <message>
+        <source>Firewall pair</source>
+        <translation>방화벽 쌍</translation>
+    </message>
+    <message>
+        <source>The standby takes over after about 3 s, by VRRP.</source>
+        <translation>VRRP로 약 3초 뒤에 대기 장비가 이어받습니다.</translation>
+    </message>
+    <message>
+        <source>VM cluster</source>
+        <translation>VM 클러스터</translation>
+    </message>
+    <message>
+        <source>Three hosts. Drop servers on them; they restart elsewhere as with vSphere HA.</source>
+        <translation>호스트 세 대입니다. 서버를 끌어다 놓으면 vSphere HA처럼 다른 호스트에서 재시작합니다.</translation>
+    </message>
+    <message>
+        <source>Shared storage for the data of servers.</source>
+        <translation>서버의 데이터를 두는 공유 스토리지입니다.</translation>
+    </message>
+    <message>
+        <source>Nightly backup</source>
+        <translation>야간 백업</translation>
+    </message>
+    <message>
+        <source>Storage of its own, a backup each day, and a restore that takes 4 h.</source>
+        <translation>전용 스토리지에 매일 백업하며, 복원에 4시간이 걸립니다.</translation>
+    </message>
+    <message>
+        <source>Mains power, and a battery that lasts 17 min.</source>
+        <translation>상용 전원과 17분을 버티는 배터리입니다.</translation>
     </message>
 </context>
 <context>
@@ -3574,6 +3698,14 @@
     <message>
         <source>Remove %1</source>
         <translation>%1 제거</translation>
+    </message>
+    <message>
+        <source>Where does it belong?</source>
+        <translation>어디에 둘까요?</translation>
+    </message>
+    <message>
+        <source>Spread over the hosts</source>
+        <translation>호스트에 분산</translation>
     </message>
 </context>
 <context>
@@ -4392,10 +4524,6 @@
         <translation>불러오는 중…</translation>
     </message>
     <message>
-        <source>Open a study or a store. Or right-click a number of the design, and choose “Vary this…”.</source>
-        <translation>스터디나 저장소를 여세요. 또는 설계의 숫자를 오른쪽 클릭하고 “이 값 바꿔 보기…”를 선택하세요.</translation>
-    </message>
-    <message>
         <source>Designs finished: %1 of %2. Click a point to open its design.</source>
         <translation>설계 %2개 중 %1개 완료. 점을 클릭하면 그 설계가 열립니다.</translation>
     </message>
@@ -4466,6 +4594,223 @@
     <message>
         <source>Saved %1.</source>
         <translation>%1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Click an example to run it, or open a study or a store. Or right-click a number of the design, and choose “Vary this…”.</source>
+        <translation>예제를 클릭하면 실행합니다. 스터디나 저장소를 여세요. 또는 설계의 숫자를 오른쪽 클릭하고 “이 값 바꿔 보기…”를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Back to the results</source>
+        <translation>결과로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>예제</translation>
+    </message>
+    <message>
+        <source>Unsaved study</source>
+        <translation>저장하지 않은 스터디</translation>
+    </message>
+    <message>
+        <source>The results of “%1” have not been exported, and will be lost.</source>
+        <translation>“%1”의 결과를 내보내지 않았습니다. 계속하면 결과가 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>버리기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExerciseDialog</name>
+    <message>
+        <source>Set an exercise</source>
+        <translation>과제 만들기</translation>
+    </message>
+    <message>
+        <source>Students start from the open design. They can double, move and remove its parts, but not change how they fail.</source>
+        <translation>학생은 지금 열린 설계에서 시작합니다. 구성 요소를 이중화하거나 옮기거나 제거할 수 있지만 고장 모드는 바꿀 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>제목</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Availability, at least</source>
+        <translation>최소 가용성</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
+    <message>
+        <source>Components, at most</source>
+        <translation>최대 구성 요소 수</translation>
+    </message>
+    <message>
+        <source>e.g. 99.9 %</source>
+        <translation>예: 99.9%</translation>
+    </message>
+    <message>
+        <source>No single point of failure</source>
+        <translation>단일 장애점 없음</translation>
+    </message>
+    <message>
+        <source>First give the parts a price</source>
+        <translation>먼저 구성 요소에 가격을 입력하세요</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Enter a title.</source>
+        <translation>제목을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Set a goal: an availability, or no single point of failure.</source>
+        <translation>가용성이나 단일 장애점 없음 중 하나를 목표로 정하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the budget as an amount in %1.</source>
+        <translation>예산을 %1 금액으로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number of components.</source>
+        <translation>“%1”은(는) 구성 요소 수가 아닙니다.</translation>
+    </message>
+    <message>
+        <source>The design already meets these goals, so there is nothing to solve.</source>
+        <translation>설계가 이미 목표를 충족하므로 풀 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Lessons (*.yaml)</source>
+        <translation>실습 (*.yaml)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::GradingDialog</name>
+    <message>
+        <source>Grades: %1</source>
+        <translation>성적: %1</translation>
+    </message>
+    <message>
+        <source>Grades</source>
+        <translation>성적</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>점수</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>Score sheet</source>
+        <translation>성적표</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>내보내기…</translation>
+    </message>
+    <message>
+        <source>This folder has no homework files.</source>
+        <translation>이 폴더에는 과제 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Files graded: %1 of %2</source>
+        <translation>채점한 파일: %2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>unreadable</source>
+        <translation>읽을 수 없음</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv)</source>
+        <translation>표 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>%1 파일로 저장했습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::RelationPicker</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 외 %2개</translation>
+    </message>
+    <message>
+        <source>Cable %1 to %2</source>
+        <translation>케이블 연결: %1 – %2</translation>
+    </message>
+    <message>
+        <source>Let %1 call %2</source>
+        <translation>%1에서 %2 호출</translation>
+    </message>
+    <message>
+        <source>Send requests through %1 before %2</source>
+        <translation>요청이 %2보다 먼저 %1 경유</translation>
+    </message>
+    <message>
+        <source>Let %1 need %2</source>
+        <translation>%1의 의존 대상에 %2 추가</translation>
+    </message>
+    <message>
+        <source>Run %1 on %2</source>
+        <translation>%2에서 %1 실행</translation>
+    </message>
+    <message>
+        <source>Keep the data of %1 on %2</source>
+        <translation>%1의 데이터를 %2에 저장</translation>
+    </message>
+    <message>
+        <source>Back up %1 to %2</source>
+        <translation>%2에 %1 백업</translation>
+    </message>
+    <message>
+        <source>Replicate %1 to %2</source>
+        <translation>%1의 복제본으로 %2 지정</translation>
+    </message>
+    <message>
+        <source>Put %1 between %2 and %3</source>
+        <translation>%2 – %3 사이에 %1 배치</translation>
+    </message>
+    <message>
+        <source>Put %1 beside %2, as a spare</source>
+        <translation>%2의 예비로 %1 배치</translation>
+    </message>
+    <message>
+        <source>Add %1 to the group %2</source>
+        <translation>%2 그룹에 %1 추가</translation>
+    </message>
+    <message>
+        <source>Put %1 on %2</source>
+        <translation>%2에 %1 배치</translation>
+    </message>
+    <message>
+        <source>Choose a relation</source>
+        <translation>관계 선택</translation>
+    </message>
+    <message>
+        <source>No such relation can be added here.</source>
+        <translation>여기에는 그런 관계를 추가할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot add this relation: %1.</source>
+        <translation>이 관계를 추가할 수 없습니다: %1.</translation>
     </message>
 </context>
 </TS>

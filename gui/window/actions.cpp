@@ -146,6 +146,18 @@ void Actions::add_drawing_actions() {
            Tool::stream);
   add({"link", QT_TR_NOOP("Lin&k selection"), Keys("Ctrl+K"), "link"},
       unless_read_only(&CanvasView::link_selected_to_hub));
+  const auto add_relation = [&](const Definition& definition, RelationEdit::Kind kind) {
+    add(definition, [&canvas, kind] { canvas.relate_selected(kind); });
+  };
+  using enum RelationEdit::Kind;
+  add_relation({"relate-cable", QT_TR_NOOP("Ca&ble to…"), Keys("Ctrl+J, L")}, cable);
+  add_relation({"relate-calls", QT_TR_NOOP("&Calls…"), Keys("Ctrl+J, C")}, calls);
+  add_relation({"relate-needs", QT_TR_NOOP("&Needs…"), Keys("Ctrl+J, N")}, needs);
+  add_relation({"relate-runs-on", QT_TR_NOOP("&Runs on…"), Keys("Ctrl+J, R")}, runs_on);
+  add_relation({"relate-data", QT_TR_NOOP("Keeps its &data on…"), Keys("Ctrl+J, D")},
+               keeps_data_on);
+  add_relation({"relate-backup", QT_TR_NOOP("Backs &up to…"), Keys("Ctrl+J, B")}, backs_up_to);
+  add_relation({"relate-between", QT_TR_NOOP("&Put in the path…"), Keys("Ctrl+J, P")}, between);
   int number = 1;
   for (const Policy& policy : all_policies()) {
     const QString name = to_qstring(policy.schema.name);
@@ -333,6 +345,10 @@ void Actions::add_lesson_actions(LessonController& lessons) {
       [&lessons] { lessons.save_handout(); });
   add({"notes", QT_TR_NOOP("Save teacher's &notes…"), Keys("Ctrl+Alt+N")},
       [&lessons] { lessons.save_teacher_notes(); });
+  add({"set-exercise", QT_TR_NOOP("Set an &exercise…"), Keys("Ctrl+Alt+E")},
+      [&lessons] { lessons.set_exercise(); });
+  add({"grade", QT_TR_NOOP("&Grade a folder…"), Keys("Ctrl+Alt+G")},
+      [&lessons] { lessons.grade_folder(); });
   for (const char* name : {"pack-lesson", "handout", "notes"}) {
     actions_.at(name)->setEnabled(false);
     connect(&lessons, &LessonController::active_changed, actions_.at(name), &QAction::setEnabled);

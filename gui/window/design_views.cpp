@@ -10,16 +10,17 @@
 namespace nines::gui {
 
 DesignViews::DesignViews(Document& document)
-    : problems(document),
+    : relation_picker(document),
+      problems(document, relation_picker),
       scene(*new CanvasScene(document, this)),
-      canvas(*new CanvasView(document, scene)),
+      canvas(*new CanvasView(document, scene, relation_picker)),
       editor(*new YamlEditor(document)),
       property_sheet(*new PropertySheet(document)),
       short_form(*new ShortPropertyForm(document)),
       playback(*new PlaybackPanel(document, scene, canvas)),
       structure(*new StructurePanel(document, scene)),
       palette(*new Palette),
-      next_step_bar(*new NextStepBar(document, problems)),
+      next_step_bar(*new NextStepBar(document, problems, relation_picker)),
       problems_table(document, problems),
       outline(document),
       document_(document) {

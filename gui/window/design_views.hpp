@@ -32,6 +32,7 @@ class DesignViews final : public QObject {
   std::function<QString(const QString& title, const QString& initial_name)> ask_name;
 
   // The views react to a change of the document in this order.
+  RelationPicker relation_picker;
   Problems problems;
   CanvasScene& scene;
   CanvasView& canvas;

@@ -96,7 +96,7 @@ bool FileController::open(const QString& path) {
     add_recent_file(path);
     return true;
   }
-  if (is_lesson_file(to_utf8(path))) return open_lesson(path);
+  if (is_lesson_file(to_utf8(path)) || is_homework_file(to_utf8(path))) return open_lesson(path);
   // A configuration may hold passwords, so its text must never become the document.
   if (is_configuration_path(path)) {
     import_configuration({path});

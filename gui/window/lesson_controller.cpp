@@ -7,6 +7,8 @@
 #include <QToolTip>
 #include <QVBoxLayout>
 
+#include "gui/lessons/exercise_dialog.hpp"
+#include "gui/lessons/grading_dialog.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/output.hpp"
 
@@ -22,7 +24,18 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
              workspace.design.playback, document, workspace.design.scene,
              std::bind_front(&FileController::open_yaml_as_unsaved_copy, &files)},
             nullptr) {
-  files.open_lesson = [this](const QString& path) { return load_lesson(path); };
+  files.open_lesson = [this](const QString& path) {
+    return is_homework_file(to_utf8(path)) ? resume_homework(path) : load_lesson(path);
+  };
+  connect(&workspace.lessons, &LessonsPage::action_requested, this,
+          &LessonController::action_requested);
+  connect(&resuming_task_, &BackgroundTask::running_changed, &panel_, &QWidget::setDisabled);
+  connect(&resuming_task_, &BackgroundTask::failed, this, &LessonController::status_message);
+  connect(&panel_, &LessonPanel::save_requested, this, [this] {
+    workspace_.commit_pending_edits();
+    workspace_.score.show_progress(&panel_.progress());
+    Q_EMIT status_message(workspace_.score.save_answers());
+  });
   connect(&workspace.lessons, &LessonsPage::lesson_requested, this,
           &LessonController::begin_lesson);
   connect(&flow_, &LessonFlow::status_message, this, &LessonController::status_message);
@@ -62,11 +75,10 @@ void LessonController::begin_lesson(const QString& path) {
 
 bool LessonController::confirm_discard_exercise_answers() {
   if (!panel_.is_active() || panel_.progress().all_attempts_saved) return true;
-  return QMessageBox::question(&window_, tr("Lesson"),
-                               tr("Your answers have not been saved or handed in. You can do that "
-                                  "at the end of the lesson. End the lesson anyway?"),
-                               QMessageBox::Yes | QMessageBox::No,
-                               QMessageBox::No) == QMessageBox::Yes;
+  return QMessageBox::question(
+             &window_, tr("Lesson"),
+             tr("Your answers have not been saved or handed in. End the lesson anyway?"),
+             QMessageBox::Yes | QMessageBox::No, QMessageBox::No) == QMessageBox::Yes;
 }
 
 bool LessonController::load_lesson(const QString& path) {
@@ -82,6 +94,7 @@ bool LessonController::load_lesson(const QString& path) {
     document_path_before_lesson_ = document_.path();
     workspace_.compare.stash_designs();
   }
+  resuming_task_.cancel();
   workspace_.lessons.remember_lesson(lesson);
   workspace_.score.show_progress(nullptr);
   Q_EMIT active_changed(true);
@@ -89,6 +102,65 @@ bool LessonController::load_lesson(const QString& path) {
   workspace_.set_presentation_mode(true);
   panel_.begin_lesson(std::move(lesson));
   return true;
+}
+
+/// A homework file holds only answers, so its lesson must be one that this computer has opened.
+bool LessonController::resume_homework(const QString& path) {
+  const std::string file = to_utf8(path);
+  for (const QString& lesson_path : workspace_.lessons.lesson_paths()) {
+    try {
+      if (!is_homework_of(read_lesson_metadata(to_utf8(lesson_path)), file)) continue;
+      read_homework(read_lesson(to_utf8(lesson_path)), file);
+    } catch (const std::exception&) {
+      continue;  // another lesson may have the same title
+    }
+    if (!load_lesson(lesson_path)) return false;
+    resuming_task_.start(
+        [this, lesson = panel_.lesson(), file](const std::atomic<bool>& cancelled) {
+          return BackgroundTask::Completion(
+              [this, saved = SubmissionGrader(lesson, cancelled).grade_homework(file)] {
+                workspace_.score.set_student_name(to_qstring(saved.homework.student_name));
+                panel_.resume(saved);
+              });
+        });
+    return true;
+  }
+  Q_EMIT status_message(
+      tr("%1 holds the answers to a lesson that is not listed here. Open that lesson first.")
+          .arg(QFileInfo(path).fileName()));
+  return false;
+}
+
+void LessonController::set_exercise() {
+  workspace_.commit_pending_edits();
+  if (!document_.validated_topology()) {
+    Q_EMIT status_message(tr("An exercise starts from the open design. Draw or open one first."));
+    return;
+  }
+  auto* const dialog = new ExerciseDialog(document_.load_result(), window_);
+  connect(dialog, &ExerciseDialog::saved, this, [this](const QString& path) {
+    workspace_.lessons.remember_lesson(read_lesson(to_utf8(path)));
+    Q_EMIT status_message(
+        tr("Saved %1. Give this file to your students; you can try it under Lessons.")
+            .arg(QFileInfo(path).fileName()));
+  });
+  dialog->open();
+}
+
+void LessonController::grade_folder() {
+  const QString path =
+      panel_.is_active() ? to_qstring(panel_.lesson().path)
+                         : QFileDialog::getOpenFileName(&window_, tr("Choose the lesson to grade"),
+                                                        {}, tr("Lessons (*.yaml)"));
+  if (path.isEmpty()) return;
+  try {
+    Lesson lesson = panel_.is_active() ? panel_.lesson() : read_lesson(to_utf8(path));
+    const QString folder =
+        QFileDialog::getExistingDirectory(&window_, tr("Choose the folder of answers"));
+    if (!folder.isEmpty()) (new GradingDialog(std::move(lesson), folder, window_))->open();
+  } catch (const std::exception& error) {
+    show_lesson_errors(path, to_qstring(error.what()));
+  }
 }
 
 /// Shows the errors in a scrolling dialog, so that a long list cannot outgrow the window.

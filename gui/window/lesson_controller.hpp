@@ -1,4 +1,5 @@
-// Begins and ends lessons in the main window, and saves their handouts and notes.
+// Begins and ends lessons in the main window, saves their handouts and notes, and opens the
+// teacher's dialogs.
 #pragma once
 
 #include "gui/lessons/lesson_flow.hpp"
@@ -15,7 +16,14 @@ class LessonController final : public QObject {
   void begin_lesson(const QString& path);
   /// Returns true if the lesson may end: no answers are unsaved, or the user gives them up.
   bool confirm_discard_exercise_answers();
-  bool is_busy() const { return flow_.is_grading() || teacher_notes_task_.is_running(); }
+  bool is_busy() const {
+    return flow_.is_grading() || teacher_notes_task_.is_running() || resuming_task_.is_running();
+  }
+
+  /// Opens the form that turns the open design into an exercise.
+  void set_exercise();
+  /// Asks for a folder of homework, and for its lesson unless one is active.
+  void grade_folder();
 
   // Each asks for a file name. A lesson must be active.
   void save_as_one_file();
@@ -29,6 +37,7 @@ class LessonController final : public QObject {
 
  private:
   bool load_lesson(const QString& path);
+  bool resume_homework(const QString& path);
   void show_lesson_errors(const QString& path, const QString& errors);
   void show_page_for(StepAction action);
   void on_lesson_closed();
@@ -42,6 +51,7 @@ class LessonController final : public QObject {
   LessonPanel& panel_ = workspace_.lesson_panel;
   LessonFlow flow_;
   BackgroundTask teacher_notes_task_;
+  BackgroundTask resuming_task_;
   QString document_path_before_lesson_;  ///< the file to reopen when the lesson ends
 };
 

@@ -109,7 +109,8 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!lessons_.confirm_discard_exercise_answers() || !files_.confirm_discard_changes()) {
+  if (!lessons_.confirm_discard_exercise_answers() ||
+      !workspace_.studies.confirm_discard_results() || !files_.confirm_discard_changes()) {
     event->ignore();
     return;
   }

@@ -18,14 +18,18 @@ Menus::Menus(QMainWindow& window, Document& document, Workspace& workspace, cons
     : window_(window), document_(document), workspace_(workspace), actions_(actions) {
   QMenu& file = add_menu(nullptr, QT_TR_NOOP("&File"), {"new", "open", "import", "import-folder"});
   add_recent_files_menu(file, files);
-  add_menu(&file, QT_TR_NOOP("&Lesson"), {"pack-lesson", "handout", "notes"});
+  add_menu(&file, QT_TR_NOOP("&Lesson"),
+           {"set-exercise", "grade", "-", "pack-lesson", "handout", "notes"});
   add_actions(file, {"save", "save-as", "-", "save-canvas", "save-charts", "save-figures", "print",
                      "start", "-", "quit"});
   add_menu(nullptr, QT_TR_NOOP("&Edit"),
            {"undo", "redo", "-", "cut", "copy", "paste", "duplicate", "delete", "-", "select-all",
             "find", "rename"});
-  QMenu& draw = add_menu(nullptr, QT_TR_NOOP("&Draw"),
-                         {"twin", "-", "connect", "link", "stream", "-", "group"});
+  QMenu& draw = add_menu(nullptr, QT_TR_NOOP("&Draw"), {"twin", "-"});
+  relations_menu_ = &add_menu(&draw, QT_TR_NOOP("&Relation"),
+                              {"relate-cable", "relate-calls", "relate-needs", "relate-runs-on",
+                               "relate-data", "relate-backup", "relate-between"});
+  add_actions(draw, {"connect", "link", "stream", "-", "group"});
   QMenu& policies = add_menu(&draw, QT_TR_NOOP("Group &as"), {});
   for (const Policy& policy : all_policies())
     add_actions(policies, {"group-" + to_qstring(policy.schema.name)});
@@ -109,8 +113,9 @@ void Menus::set_theme(const Theme& theme) {
 void Menus::show_context_menu(const QString& element, QPoint global_pos) {
   if (!workspace_.design.playback.is_in_playback_mode()) {
     QMenu* const menu = make_what_if_menu(element);
-    add_actions(*menu, {"-", "twin", "cut", "copy", "paste", "duplicate", "delete", "-", "link",
-                        "group", "domain", "service", "-", "layout"});
+    add_actions(*menu, {"-", "twin", "cut", "copy", "paste", "duplicate", "delete", "-"});
+    menu->addMenu(relations_menu_);
+    add_actions(*menu, {"link", "group", "domain", "service", "-", "layout"});
     menu->popup(global_pos);
   } else if (!element.isEmpty()) {
     QMenu* const menu = workspace_.design.playback.make_context_menu(element);

@@ -34,6 +34,7 @@ class Menus final : public QObject {
   Workspace& workspace_;
   const Actions& actions_;
   QPushButton* run_button_ = make_button(ButtonRole::primary, "run");
+  QMenu* relations_menu_ = nullptr;
   Retranslator retranslator_;
 };
 

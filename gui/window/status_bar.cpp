@@ -31,8 +31,7 @@ StatusBar::StatusBar(QStatusBar& bar, Workspace& workspace) : workspace_(workspa
     (connect(&sender, &Sender::status_message, this, &StatusBar::show_message), ...);
   };
   show_messages_of(workspace, workspace.results, workspace.compare, workspace.plan,
-                   workspace.review, design, design.canvas, design.short_form, design.playback,
-                   design.structure);
+                   workspace.review, design, design.canvas, design.playback, design.structure);
   connect(&workspace, &Workspace::view_changed, this, &StatusBar::update);
   connect(&workspace.results, &ResultsPage::snapshot_changed, this, &StatusBar::update);
   connect(&design.canvas, &DiagramView::zoom_changed, this, &StatusBar::update);

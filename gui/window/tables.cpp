@@ -49,7 +49,8 @@ void ProblemsTable::update() {
     }
     QPushButton* const button = make_button(ButtonRole::link);
     button->setText(problems_.fix_button_label(i).replace("&", "&&"));
-    connect(button, &QPushButton::clicked, this, [this, i] { problems_.apply_fix(i); });
+    connect(button, &QPushButton::clicked, this,
+            [this, i, button] { problems_.apply_fix(i, *button); });
     table.setCellWidget(row, 2, button);
   }
   table.resizeColumnToContents(0);

@@ -25,6 +25,7 @@ enum class DiagnosticKind : unsigned char {
   list_length,      ///< a list does not have one number for each member
   too_few_members,
   missing_link,
+  shared_host,  ///< members of the marked group start on one host
 };
 
 /// The edit that a hint describes.

@@ -9,9 +9,9 @@
 #include "engine/base/text.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/estimate/rows.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/lesson/grade_table.hpp"
 #include "studies/report/lesson/step_text.hpp"
 #include "topologies/language/reader.hpp"
 
@@ -112,10 +112,8 @@ int self_check_lesson(const Lesson& lesson, const report::OutputOptions& output)
 /// Returns the index of the design exercise that a submitted topology is graded against.
 std::size_t design_exercise_step_index(const Lesson& lesson, unsigned requested_step) {
   std::vector<std::string> step_numbers;
-  for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
-    if (lesson.steps[i].action == StepAction::design_exercise)
-      step_numbers.push_back(std::to_string(i + 1));
-  }
+  for (const std::size_t step : design_exercise_steps(lesson))
+    step_numbers.push_back(std::to_string(step + 1));
   if (step_numbers.empty())
     throw report::UsageError("the lesson has no design exercise to grade a topology against");
   if (requested_step == 0 && step_numbers.size() == 1) return std::stoul(step_numbers.front()) - 1;
@@ -124,110 +122,37 @@ std::size_t design_exercise_step_index(const Lesson& lesson, unsigned requested_
       fmt::format("--step must be the number of a design exercise: {}", join(step_numbers, ", ")));
 }
 
-class HomeworkGrader {
- public:
-  HomeworkGrader(const Lesson& lesson, const LessonOptions& options)
-      : lesson_(lesson),
-        options_(options),
-        style_(options.output),
-        cached_step_grades_(lesson.steps.size()) {}
+std::string format_step_grade(const LessonStep& step, std::size_t index,
+                              const GradedSubmission& submission, const Grade& grade,
+                              const report::AnsiStyle& style) {
+  const StudentStepAttempt& attempt = submission.homework.attempts[index];
+  const report::LessonStepFormatter step_text(step, report::Language::english);
+  const std::string answer = step_text.answer_text(attempt, grade);
+  const std::string effort = submission.is_topology ? "" : step_text.checks_and_hints_text(attempt);
+  const std::string line =
+      fmt::format("{}. {}: {}{}", index + 1, step.title,
+                  answer.empty() ? "not answered" : without_control_characters(answer),
+                  effort.empty() ? "" : " (" + effort + ")");
+  return "  " + with_pass_fail_mark(style, earns_point(attempt, grade), line) + "\n" +
+         (step.action == StepAction::design_exercise && !answer.empty()
+              ? format_goals(step_text, grade, style)
+              : "");
+}
 
-  /// Grades a file, and prints the grades unless `--csv` is set. Returns true for a full score.
-  bool grade_file(const std::string& file) {
-    HomeworkSubmission homework{"", std::vector<StudentStepAttempt>(lesson_.steps.size())};
-    std::optional<std::size_t> only_step;
-    if (is_homework_file(file)) {
-      homework = read_homework(lesson_, file);
-    } else {
-      only_step = design_exercise_step_index(lesson_, options_.step_number);
-      homework.attempts[*only_step] = {.design_yaml = read_text_file(file, kMaxDocumentBytes).text,
-                                       .submission_count = 1};
-    }
-    StepGrades grades(lesson_.steps.size());
-    for (std::size_t i = 0; i < grades.size(); ++i) {
-      if (!lesson_.steps[i].is_scored() || (only_step && i != only_step)) continue;
-      const std::optional<Grade>& previous = cached_step_grades_[i];
-      grades[i] = cached_step_grades_[i] =
-          grade_attempt(lesson_.steps[i], homework.attempts[i], interrupt_flag(),
-                        previous ? &*previous : nullptr);
-    }
-    if (interrupt_flag()) throw Interrupted();
-    Score score = compute_score(lesson_, homework, grades);
-    if (only_step) score.max_points = 1;
-    std::string out = fmt::format(
-        "{}{}: {} of {}\n", style_.bold(file),
-        homework.student_name.empty()
-            ? ""
-            : " (" + report::truncate_text(without_control_characters(homework.student_name), 60) +
-                  ")",
-        score.points, score.max_points);
-    for (std::size_t i = 0; i < grades.size(); ++i) {
-      const std::optional<Grade>& grade = grades[i];
-      if (!grade || !counts_towards_score(lesson_.steps[i], grade)) continue;
-      out += format_step_grade(i, homework.attempts[i], *grade, only_step.has_value());
-      add_csv_row(Row()
-                      .add("file", file)
-                      .add("name", homework.student_name)
-                      .add("score", score.points)
-                      .add("of", score.max_points),
-                  i, homework.attempts[i], *grade);
-    }
-    if (!options_.output.csv) fmt::print("{}", out);
-    return score.points == score.max_points;
+std::string format_grades(const Lesson& lesson, const GradedSubmission& submission,
+                          const report::AnsiStyle& style) {
+  const std::string& name = submission.homework.student_name;
+  std::string out = fmt::format(
+      "{}{}: {} of {}\n", style.bold(submission.file),
+      name.empty() ? "" : " (" + report::truncate_text(without_control_characters(name), 60) + ")",
+      submission.score.points, submission.score.max_points);
+  for (std::size_t i = 0; i < submission.grades.size(); ++i) {
+    const std::optional<Grade>& grade = submission.grades[i];
+    if (grade && counts_towards_score(lesson.steps[i], grade))
+      out += format_step_grade(lesson.steps[i], i, submission, *grade, style);
   }
-
-  const std::vector<Row>& csv_rows() const { return csv_rows_; }
-
- private:
-  std::string format_step_grade(std::size_t step_index, const StudentStepAttempt& attempt,
-                                const Grade& grade, bool is_single_step) const {
-    const LessonStep& step = lesson_.steps[step_index];
-    const report::LessonStepFormatter step_text(step, report::Language::english);
-    const std::string answer = step_text.answer_text(attempt, grade);
-    const std::string effort = is_single_step ? "" : step_text.checks_and_hints_text(attempt);
-    const std::string line =
-        fmt::format("{}. {}: {}{}", step_index + 1, step.title,
-                    answer.empty() ? "not answered" : without_control_characters(answer),
-                    effort.empty() ? "" : " (" + effort + ")");
-    return "  " + with_pass_fail_mark(style_, earns_point(attempt, grade), line) + "\n" +
-           (step.action == StepAction::design_exercise && !answer.empty()
-                ? format_goals(step_text, grade, style_)
-                : "");
-  }
-
-  void add_csv_row(Row row, std::size_t step_index, const StudentStepAttempt& attempt,
-                   const Grade& grade) {
-    const LessonStep& step = lesson_.steps[step_index];
-    const report::LessonStepFormatter step_text(step, report::Language::english);
-    const std::string answer = step_text.answer_text(attempt, grade);
-    std::vector<std::string> missed_goals;
-    for (const auto& [text, is_met] : step_text.goal_lines(&grade)) {
-      if (is_met == false && !answer.empty()) missed_goals.push_back(text);
-    }
-    row.add("step", step_index + 1)
-        .add("right", earns_point(attempt, grade) ? 1 : 0)
-        .add("answer", answer);
-    row.add("checks", attempt.submission_count)
-        .add("hints", attempt.hints_shown)
-        .add("saw_solution", attempt.saw_solution ? 1 : 0);
-    for (const char* key : {"availability", "parts", "points", "price"}) {
-      const auto value = grade.result.metrics.find(key);
-      row.add(std::string_view(key) == "points" ? "single_points" : key,
-              step.action == StepAction::design_exercise && value != grade.result.metrics.end()
-                  ? Json(value->second)
-                  : Json());
-    }
-    row.add("missed", join(missed_goals, "; "));
-    if (csv_rows_.empty()) csv_rows_.push_back(row);  // the first row supplies the CSV header
-    csv_rows_.push_back(std::move(row));
-  }
-
-  const Lesson& lesson_;
-  const LessonOptions& options_;
-  report::AnsiStyle style_;
-  StepGrades cached_step_grades_;  ///< grades of the previous homework file, by lesson step
-  std::vector<Row> csv_rows_;
-};
+  return out;
+}
 
 int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
   if (options.submitted_files.empty()) {
@@ -236,11 +161,21 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
     return self_check_lesson(lesson, options.output);
   }
   disable_forced_exit();
-  HomeworkGrader grader(lesson, options);
+  SubmissionGrader grader(lesson, interrupt_flag());
+  std::vector<GradedSubmission> submissions;
   int exit_code = kSuccess;
   for (const std::string& file : options.submitted_files) {
     try {
-      if (!grader.grade_file(file)) exit_code = std::max<int>(exit_code, kCheckFailed);
+      const GradedSubmission graded =
+          is_homework_file(file) ? grader.grade_homework(file)
+                                 : grader.grade_topology(file, design_exercise_step_index(
+                                                                   lesson, options.step_number));
+      if (interrupt_flag()) throw Interrupted();
+      if (graded.score.points < graded.score.max_points)
+        exit_code = std::max<int>(exit_code, kCheckFailed);
+      options.output.csv
+          ? submissions.push_back(graded)
+          : fmt::print("{}", format_grades(lesson, graded, report::AnsiStyle(options.output)));
     } catch (const report::UsageError&) {
       throw;
     } catch (const Interrupted&) {
@@ -252,8 +187,7 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
       exit_code = kBadInput;
     }
   }
-  if (options.output.csv && !grader.csv_rows().empty())
-    fmt::print("{}", format_csv(grader.csv_rows()));
+  fmt::print("{}", report::grades_csv(lesson, submissions));
   return exit_code;
 }
 

@@ -97,6 +97,13 @@ std::string format_homework(const Lesson& lesson, const HomeworkSubmission& home
 
 bool is_homework_file(const std::string& path) { return has_top_level_key(path, "nines-homework"); }
 
+bool is_homework_of(const Lesson& lesson, const std::string& path) {
+  Diagnostics ignored;
+  const YamlValue root = parse_yaml(read_source_file(path), ignored);
+  const YamlValue* const title = root.find("lesson");
+  return title != nullptr && title->text == lesson.title;
+}
+
 HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path) {
   const SourceText source = read_source_file(path);
   Diagnostics diagnostics;

@@ -17,7 +17,8 @@ struct StudentStepAttempt {
   bool saw_solution = false;
 
   bool is_empty() const {
-    return !answer_index && submission_count == 0 && hints_shown == 0 && !saw_solution;
+    return !answer_index && design_yaml.empty() && submission_count == 0 && hints_shown == 0 &&
+           !saw_solution;
   }
 };
 
@@ -29,6 +30,8 @@ struct HomeworkSubmission {
 /// Returns the YAML to hand in. It contains no grades: `nines lesson check` recomputes them.
 std::string format_homework(const Lesson& lesson, const HomeworkSubmission& homework);
 bool is_homework_file(const std::string& path);
+/// True if the homework at `path` names the title of `lesson`, which need not have its steps.
+bool is_homework_of(const Lesson& lesson, const std::string& path);
 /// Throws std::invalid_argument if the file is malformed or does not match the steps of `lesson`.
 HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path);
 

@@ -289,7 +289,7 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   MainWindow& w = window();
   std::set<QString> never_translated{"nines",  "yaml", "json",  "spof",  "esc",        "english",
                                      "korean", "usd",  "eur",   "min",   "kubernetes", "ms",
-                                     "ctrl",   "alt",  "shift", "enter", "slo"};
+                                     "ctrl",   "alt",  "shift", "enter", "slo",        "nas"};
   std::set<const MapSchema*> visited;
   collect_schema_keywords(document_schema(), visited, never_translated);
   for (const ComponentKind& kind : all_component_kinds()) {

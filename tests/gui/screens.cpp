@@ -20,6 +20,22 @@ void wait_until_idle(const MainWindow& window) {
   if (!wait_for([&] { return !window.is_busy(); })) qFatal("the window stays busy");
 }
 
+/// Puts each part into the first place that the window would offer.
+void draw_company(MainWindow& w) {
+  w.files().new_document();
+  for (const char* entry : {"part:web-servers", "part:database-pair"})
+    w.canvas().add_palette_entry_to_design(entry);
+  for (const char* entry : {"part:vm-cluster", "part:nas", "switch", "part:firewall-pair",
+                            "part:internet-lines", "part:nightly-backup"}) {
+    const std::string part = to_utf8(w.canvas().add_palette_entry_to_design(entry));
+    RelationChoices places = list_places_for(w.document().displayed_topology(), part);
+    std::erase_if(places, [&](const RelationEdit& place) {
+      return !try_relation(w.document().load_result(), place).text;
+    });
+    w.workspace().design.relation_picker.offer({places.front()}, w, {});
+  }
+}
+
 void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.files().new_document();
   on_screen("empty");
@@ -31,6 +47,9 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.scene().select({"db-2"});
   w.canvas().remove_selected();
   on_screen("problem");
+  draw_company(w);
+  w.scene().select({"switch-1"});
+  on_screen("company");
   w.open_library_topology("two-data-centres");
   w.scene().select({"db"});
   on_screen("replication");

@@ -58,6 +58,7 @@ class MainWindowTest : public ::testing::Test {
     if (is_first_start) window_->set_language("en");
     original_save_prompt_ =
         std::exchange(window_->files().ask_about_changes, [] { return SaveChoice::discard; });
+    window_->workspace().studies.ask_about_results = [] { return QMessageBox::Discard; };
     window_->resize(1280, 800);
     window_->show();
     EXPECT_TRUE(QTest::qWaitForWindowExposed(window_.get()));

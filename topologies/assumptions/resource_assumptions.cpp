@@ -4,11 +4,15 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "topologies/assumptions/finder.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/document/parts.hpp"
 #include "topologies/features/domains.hpp"
 #include "topologies/features/pools.hpp"
+#include "topologies/language/regex.hpp"
+#include "topologies/structure/structure_function.hpp"
 
 namespace nines {
 namespace {
@@ -23,6 +27,13 @@ constexpr Idealisation kNoFailures{
     .typical =
         "a failure in 3.8 years, repaired in 8 h (Birke et al., DSN 2014: 5,129 physical servers)",
     .claim_of_several = "{} never fail"};
+constexpr Idealisation kPerfectSpof{
+    .name = "perfect_spof",
+    .keys = {{{"components.failures", "{}"}}},
+    .claim = "{}, a single point of failure, never fails",
+    .harm = HiddenHarm::failures,
+    .typical = "the failures of the catalogue's part of its kind, such as `switch-tor` or `nas`",
+    .claim_of_several = "{}, single points of failure, never fail"};
 constexpr Idealisation kInstantStart{
     .name = "instant_start",
     .keys = {{{"components.runs_on.start", "0s"}}},
@@ -92,11 +103,57 @@ void find_assumed_outage_lengths(AssumptionFinder& finder) {
 
 /// A component that runs on a host or depends on others may stand for software that fails only with
 /// them. A file with scripted faults is a scenario, in which the rest is meant to stay up.
+bool omits_failures(const Topology& topology, const TopologyComponent& component) {
+  return topology.scripted_faults.empty() && !component.spec->failures.is_explicit() &&
+         component.failure_modes().empty() && component.candidate_hosts.empty() &&
+         component.dependencies.empty();
+}
+
 void add_if_it_never_fails(AssumptionFinder& finder, const TopologyComponent& component) {
-  if (finder.topology().scripted_faults.empty() && !component.spec->failures.is_explicit() &&
-      component.failure_modes().empty() && component.candidate_hosts.empty() &&
-      component.dependencies.empty())
+  if (omits_failures(finder.topology(), component))
     finder.add(kNoFailures, component, "{hardware: {mttf: 3.8y, mttr: 8h, effect: silent}}");
+}
+
+/// Returns the `failures` of a catalogue entry as YAML, without citations and uncertainty ranges.
+std::string failures_yaml(const PartsCatalogueEntry& part) {
+  static const std::regex kRange = make_regex(R"( \([^()]*\.\.[^()]*\))");
+  const MapEntry& mode = part.definition.find("failures")->entries.front();
+  std::vector<std::string> keys;
+  for (const auto& [key, value] : mode.value.entries) {
+    if (key.text != kCitationKey)
+      keys.push_back(key.text + ": " + std::regex_replace(value.text, kRange, ""));
+  }
+  return fmt::format("{{{}: {{{}}}}}", mode.key.text, join(keys, ", "));
+}
+
+/// Finds the network devices, storage and other dependencies that never fail, although each alone
+/// could take a service down. `covered` are the components that `kNoFailures` applies to.
+void find_perfect_spofs(AssumptionFinder& finder, const std::set<std::size_t>& covered) {
+  const Topology& topology = finder.topology();
+  std::vector<std::size_t> candidates;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
+    if (!covered.contains(c) && omits_failures(topology, component) &&
+        typical_part_of_kind(component.kind->schema.name) != nullptr)
+      candidates.push_back(c);
+  }
+  if (candidates.empty()) return;
+  const auto wiring = std::make_shared<const TopologyStructureIndex>(topology);
+  ComponentStates up(topology.components.size(), 1);
+  for (std::size_t s = 0; s < topology.services.size() && !candidates.empty(); ++s) {
+    const StructureFunction structure(topology, s, wiring);
+    std::erase_if(candidates, [&](std::size_t c) {
+      up[c] = 0;
+      const bool is_spof = !structure.is_available(up);
+      up[c] = 1;
+      const TopologyComponent& component = topology.components[c];
+      if (is_spof) {
+        finder.add(kPerfectSpof, component,
+                   failures_yaml(*typical_part_of_kind(component.kind->schema.name)));
+      }
+      return is_spof;
+    });
+  }
 }
 
 void find_ideal_members(AssumptionFinder& finder) {
@@ -131,6 +188,7 @@ void find_ideal_members(AssumptionFinder& finder) {
       if (seen.insert(host).second) add_if_it_never_fails(finder, topology.components[host]);
     }
   }
+  find_perfect_spofs(finder, seen);
 }
 
 void find_ideal_hosting(AssumptionFinder& finder) {
@@ -177,10 +235,10 @@ void find_ideal_operations(AssumptionFinder& finder) {
 
 Idealisations resource_idealisations() {
   static constexpr std::array kAll{
-      &kNoFailures,      &kInstantStart,           &kUnlimitedPeers,  &kUnlimitedCapacity,
-      &kInstantRestart,  &kUnlimitedRoom,          &kInstantWarmUp,   &kUnlimitedQueue,
-      &kCertainScaleOut, &kInstantOverloadRestart, &kUnlimitedSpares, &kInstantResponse,
-      &kNoIgnoredAlerts, &kInstantRollback};
+      &kNoFailures,        &kPerfectSpof,     &kInstantStart,           &kUnlimitedPeers,
+      &kUnlimitedCapacity, &kInstantRestart,  &kUnlimitedRoom,          &kInstantWarmUp,
+      &kUnlimitedQueue,    &kCertainScaleOut, &kInstantOverloadRestart, &kUnlimitedSpares,
+      &kInstantResponse,   &kNoIgnoredAlerts, &kInstantRollback};
   return kAll;
 }
 

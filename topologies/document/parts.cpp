@@ -1,6 +1,7 @@
 #include "topologies/document/parts.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "engine/base/check.hpp"
 #include "nines_parts.hpp"
@@ -39,6 +40,17 @@ const std::vector<PartsCatalogueEntry>& catalogue_entries() {
 const PartsCatalogueEntry* find_catalogue_entry(const std::string& name) {
   const auto it = std::ranges::find(catalogue_entries(), name, &PartsCatalogueEntry::name);
   return it == catalogue_entries().end() ? nullptr : &*it;
+}
+
+const PartsCatalogueEntry* typical_part_of_kind(const std::string& kind) {
+  static const std::map<std::string, std::string> kPartByKind{
+      {"node", "server-x86"},        {"load_balancer", "load-balancer-appliance"},
+      {"switch", "switch-tor"},      {"router", "router-core"},
+      {"firewall", "firewall"},      {"wan", "backbone-connection"},
+      {"internet", "internet-line"}, {"storage", "nas"},
+      {"volume", "hard-disk"}};
+  const auto part = kPartByKind.find(kind);
+  return part == kPartByKind.end() ? nullptr : find_catalogue_entry(part->second);
 }
 
 }  // namespace nines

@@ -19,6 +19,8 @@ struct PartsCatalogueEntry {
 const std::vector<PartsCatalogueEntry>& catalogue_entries();
 /// Returns null if the catalogue has no entry called `name`.
 const PartsCatalogueEntry* find_catalogue_entry(const std::string& name);
+/// Returns the entry that stands for any component of `kind`; null for clients, links and domains.
+const PartsCatalogueEntry* typical_part_of_kind(const std::string& kind);
 
 /// Source offsets in the catalogue start here, so that they cannot collide with a document's.
 inline constexpr std::uint32_t kCatalogueOffset = 0x80000000U;

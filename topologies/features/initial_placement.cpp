@@ -8,6 +8,7 @@
 
 #include "models/mechanisms/hosting/hosting_keys.hpp"
 #include "topologies/features/host_clusters.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {
@@ -282,6 +283,36 @@ void check_placement_rules(const Topology& topology, Diagnostics& diagnostics) {
     check_priorities_have_an_effect(topology, cluster, diagnostics);
     check_planned_moves_have_an_effect(topology, cluster, diagnostics);
     check_initial_placement(topology, cluster, diagnostics);
+  }
+}
+
+void warn_about_shared_host(const Topology& topology, const TopologyGroup& group,
+                            Diagnostics& diagnostics) {
+  if (group.shard || group.policy->is_disk_array || group.spec.scaling) return;
+  std::map<std::size_t, std::vector<const TopologyComponent*>> members_by_host;
+  for (const std::size_t c : group.component_members()) {
+    const TopologyComponent& member = topology.components[c];
+    if (member.candidate_hosts.empty()) continue;
+    if (member.spec->runs_on->has_placement_rules()) return;  // the rules decide on purpose
+    members_by_host[member.candidate_hosts[member.initial_host_index]].push_back(&member);
+  }
+  for (const auto& [host, members] : members_by_host) {
+    if (members.size() < 2) continue;
+    const auto scaled = topology.autoscaled_components();
+    for (const std::size_t other : members.back()->candidate_hosts) {
+      // Beside a group that is spread already, a host such as node-spare-1 is empty on purpose.
+      const bool is_spare =
+          members_by_host.size() > 1 &&
+          !is_same_series(topology.components[host].name, topology.components[other].name);
+      if (members_by_host.contains(other) || scaled.contains(other) || is_spare) continue;
+      return diagnostics.add_warning(
+          DiagnosticKind::shared_host, group.span,
+          Message("'{}' and '{}' of group '{}' both start on '{}', so its failure stops both",
+                  members.front()->name, members.back()->name, group.name,
+                  topology.components[host].name),
+          Message("set 'first_host' of '{}' to '{}'", members.back()->name,
+                  topology.components[other].name));
+    }
   }
 }
 

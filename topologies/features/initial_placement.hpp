@@ -15,6 +15,10 @@ void apply_placement_rules_to_initial_hosts(Topology& topology);
 /// Reports invalid or ineffective placement keys, and an initial placement that breaks a rule.
 void check_placement_rules(const Topology& topology, Diagnostics& diagnostics);
 
+/// Warns if members of `group` start on one host, although another host has none of them.
+void warn_about_shared_host(const Topology& topology, const TopologyGroup& group,
+                            Diagnostics& diagnostics);
+
 /// Warns if a host under maintenance has a component that `live_migration` cannot move anywhere.
 void warn_about_blocked_live_migration(const Topology& topology, Diagnostics& diagnostics);
 

@@ -22,7 +22,7 @@ constexpr std::size_t kMaxChips = 24;      // more chips are merged into one per
 constexpr std::size_t kMaxCountLines = 4;
 
 double chip_width(std::size_t characters) {
-  return std::clamp(std::ceil(8.0 + 7.0 * static_cast<double>(characters)), 22.0, 128.0);
+  return std::clamp(std::ceil(8.0 + 9.0 * static_cast<double>(characters)), 22.0, 128.0);
 }
 
 /// Calls `visit(component, group, member)` for each copy of a shard or of a group that shares

@@ -1,5 +1,6 @@
 #include "topologies/layout/columns.hpp"
 
+#include <algorithm>
 #include <map>
 
 #include "engine/base/lists.hpp"
@@ -30,10 +31,22 @@ class DomainColumnAssigner {
 
   DomainColumnAssignment build() {
     add_columns(child_domains_[kNoDomain], 0);
+    add_guests_to_strips_of_hosts();
     return std::move(assignment_);
   }
 
  private:
+  /// A guest is in a domain that holds all of its hosts.
+  void add_guests_to_strips_of_hosts() {
+    auto& strips = assignment_.vertical_strip_by_component;
+    for (std::size_t c = 0; c < components_.size(); ++c) {
+      const std::vector<std::size_t>& hosts = components_[c].candidate_hosts;
+      const auto is_with_first = [&](std::size_t host) { return strips[host] == strips[hosts[0]]; };
+      if (!strips[c] && !hosts.empty() && std::ranges::all_of(hosts, is_with_first))
+        strips[c] = strips[hosts[0]];
+    }
+  }
+
   void collect_components(std::size_t domain, std::vector<std::size_t>& components) {
     append(components, direct_members_by_domain_[domain]);
     for (const std::size_t inner : child_domains_[domain]) collect_components(inner, components);

@@ -77,10 +77,38 @@ std::vector<DrawnRelation> list_dependencies(const Topology& topology) {
     }
   }
   for (const TopologyService& service : topology.services) {
+    std::vector<AnyOfDependency> needs = service.dependencies;
+    // The cables already show that requests need these devices.
+    std::erase_if(needs, [&](const AnyOfDependency& clause) {
+      return clause.size() == 1 && clause[0].is_group && topology.has_links() &&
+             is_device_group(topology, topology.groups[clause[0].index]);
+    });
     if (service.client_component < topology.components.size())
-      add_clauses({false, service.client_component}, service.dependencies);
+      add_clauses({false, service.client_component}, needs);
   }
   return all;
+}
+
+bool is_device_group(const Topology& topology, const TopologyGroup& group) {
+  return !group.members.empty() && std::ranges::all_of(group.members, [&](ComponentOrGroupRef m) {
+    return !m.is_group && topology.components[m.index].has_network_role(NetworkRole::forwarder);
+  });
+}
+
+bool has_hosts_on_network(const Topology& topology) {
+  return topology.has_links() && std::ranges::any_of(topology.components, [](const auto& c) {
+           return !c.candidate_hosts.empty();
+         });
+}
+
+std::map<std::size_t, std::vector<std::size_t>> neighbours_by_component(const Topology& topology) {
+  std::map<std::size_t, std::vector<std::size_t>> neighbours;
+  for (const TopologyComponent& link : topology.components) {
+    if (link.link_end_components.size() != 2) continue;
+    neighbours[link.link_end_components[0]].push_back(link.link_end_components[1]);
+    neighbours[link.link_end_components[1]].push_back(link.link_end_components[0]);
+  }
+  return neighbours;
 }
 
 std::vector<DiagramConnection> list_connections(const Topology& topology) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,12 @@ struct DrawnRelation {
 };
 /// Returns all relations but calls. Those of a service start at its client.
 std::vector<DrawnRelation> list_dependencies(const Topology& topology);
+
+/// True if the group has members, and all of them are network devices, as in a firewall pair.
+bool is_device_group(const Topology& topology, const TopologyGroup& group);
+bool has_hosts_on_network(const Topology& topology);
+/// Returns the other ends of the links of each component that has some.
+std::map<std::size_t, std::vector<std::size_t>> neighbours_by_component(const Topology& topology);
 
 /// Returns the network links and dependencies between components. replication.hpp has the streams.
 std::vector<DiagramConnection> list_connections(const Topology& topology);

@@ -1,12 +1,16 @@
 #include "topologies/layout/edge_routing.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <set>
 #include <tuple>
 
 #include "engine/base/lists.hpp"
+#include "topologies/layout/cable_routing.hpp"
+#include "topologies/layout/network_path.hpp"
+#include "topologies/layout/relation_routing.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {
@@ -14,7 +18,8 @@ namespace {
 
 constexpr double kBypassLaneSpacing = 16.0;  // pixels between arrows that bypass rows
 constexpr double kCardClearance = 8.0;  // pixels between a component's box and an edge around it
-constexpr double kOffsetFromStream = 14.0;  // pixels between a stream and a parallel edge
+constexpr double kOffsetFromStream = 14.0;            // pixels between a stream and a parallel edge
+constexpr std::size_t kMaxCardsForCableRouting = 40;  // the time grows with their cube
 
 /// Routes the arrows between rows. An arrow that skips rows runs in a lane left of the table.
 /// relation_routing.hpp has the arrows from and to boxes.
@@ -132,10 +137,92 @@ void replace_full_meshes_with_arrows(TableLayout& layout, const LinksByEndpoints
     }
     for (std::size_t card = 0; card < layout.cards.size(); ++card) {
       const TableLayout::ComponentCard& from = layout.cards[card];
-      if (!layout.rows[from.row].group &&
+      if (!layout.rows[from.row].group && !layout.rows[from.row].is_beside_table &&
           hide_edges(full_mesh_links(links, from.components, on_cards[to])))
         arrows.add_arrow_from_card(card, to);
     }
+  }
+}
+
+/// Returns the frame of a row that is one group of devices, or the card of a row of one.
+std::optional<Box> single_box_of_row(const TableLayout& layout, const TableLayout::Row& row) {
+  if (row.group || row.components.empty()) return std::nullopt;
+  const auto card_of = [&](std::size_t c) {
+    return layout.cards[*layout.card_by_component[c]].box;
+  };
+  if (row.components.size() == 1) return card_of(row.components.front());
+  for (const TableLayout::NestedGroupFrame& frame : layout.nested_groups) {
+    if (std::ranges::all_of(row.components,
+                            [&](std::size_t c) { return frame.box.overlaps(card_of(c)); }))
+      return frame.box;
+  }
+  return std::nullopt;
+}
+
+/// Replaces the full meshes into and out of groups of devices, which would cross their titles.
+void bundle_links_of_device_groups(TableLayout& layout, const LinksByEndpoints& links,
+                                   CableRouter& router) {
+  for (std::size_t r = 1; r < layout.rows.size(); ++r) {
+    const std::optional<Box> from = single_box_of_row(layout, layout.rows[r - 1]);
+    const std::optional<Box> to = single_box_of_row(layout, layout.rows[r]);
+    if (!from || !to) continue;
+    const std::vector<TableLayout::Edge*> mesh =
+        full_mesh_links(links, layout.rows[r - 1].components, layout.rows[r].components);
+    if (mesh.empty()) continue;
+    Polyline route{{from->centre().x, from->bottom()}, {to->centre().x, to->y}};
+    if (route[0].x != route[1].x) route = router.route(*from, *to);
+    if (!route.empty() && hide_edges(mesh)) layout.request_arrows.push_back(route);
+  }
+}
+
+/// Routes the cables that cross a box, or that join the table to the rows beside it.
+void reroute_obstructed_links(TableLayout& layout, const Topology& topology, CableRouter& router) {
+  for (TableLayout::Edge& edge : layout.edges) {
+    if (edge.is_hidden || edge.route.empty()) continue;
+    std::array ends{edge.connection.from_component, edge.connection.to_component};
+    const auto card_of = [&](std::size_t c) -> const TableLayout::ComponentCard& {
+      return layout.cards[layout.card_by_component[c].value_or(0)];
+    };
+    // The cables of a device form a bus, so they start there.
+    const auto rank = [&](std::size_t c) {
+      return std::pair(!topology.components[c].forwards_traffic, card_of(c).row);
+    };
+    const bool is_reversed = rank(ends[1]) < rank(ends[0]);
+    const TableLayout::ComponentCard& from = card_of(ends[is_reversed ? 1 : 0]);
+    const TableLayout::ComponentCard& to = card_of(ends[is_reversed ? 0 : 1]);
+    if (layout.rows[from.row].is_beside_table == layout.rows[to.row].is_beside_table &&
+        !router.is_obstructed(edge.route, from.box, to.box))
+      continue;
+    Polyline route = router.route(from.box, to.box);
+    if (route.empty()) continue;
+    if (is_reversed) std::ranges::reverse(route);
+    edge.route = std::move(route);
+    edge.is_routed_around = true;
+  }
+}
+
+/// Draws the requests to guests along the cables, and from the last devices to the guests' group.
+void add_arrows_along_cables(TableLayout& layout, const Topology& topology, CableRouter& router) {
+  std::set<std::pair<std::size_t, std::size_t>> last_hops;  // from a device to a group
+  for (const RequestHop& hop : list_request_hops(topology, kMaxDrawnHopsBetweenSteps)) {
+    const NetworkPath path = find_network_path(topology, hop);
+    if (path.hops.empty()) continue;
+    layout.hops_along_cables.emplace(hop.from, hop.to_group);
+    for (const std::size_t device : path.last_devices) last_hops.emplace(device, hop.to_group);
+    for (const TableLayout::Edge& edge : layout.edges) {
+      const std::size_t a = edge.connection.from_component;
+      const std::size_t b = edge.connection.to_component;
+      if (edge.is_hidden || edge.route.empty()) continue;
+      if (path.hops.contains({a, b})) add_unique(layout.request_arrows, edge.route);
+      if (path.hops.contains({b, a}))
+        add_unique(layout.request_arrows, Polyline(edge.route.rbegin(), edge.route.rend()));
+    }
+  }
+  for (const auto& [device, group] : last_hops) {
+    const std::optional<Box> from = drawn_box(layout, topology, {false, device});
+    const std::optional<Box> to = drawn_box(layout, topology, {true, group});
+    const Polyline route = from && to ? router.route(*from, *to) : Polyline{};
+    if (!route.empty()) add_unique(layout.request_arrows, route);
   }
 }
 
@@ -238,9 +325,15 @@ void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
   }
   ArrowRouter arrows(layout);
   if (links.empty()) add_request_arrows(layout, topology, RequestHopFilter::all, arrows);
-  if (hide_links_within_domains(topology, links))
+  const bool has_hosts = has_hosts_on_network(topology);
+  // A switch beside the table is not at the head of its rack, so its links must be drawn.
+  const bool has_side = std::ranges::any_of(layout.rows, &TableLayout::Row::is_beside_table);
+  if ((!has_side && hide_links_within_domains(topology, links)) || has_hosts)
     add_request_arrows(layout, topology, RequestHopFilter::between_groups, arrows);
   replace_full_meshes_with_arrows(layout, links, arrows);
+  CableRouter router(layout);
+  const bool can_route = layout.cards.size() <= kMaxCardsForCableRouting;
+  if (can_route) bundle_links_of_device_groups(layout, links, router);
   std::map<std::pair<std::size_t, std::size_t>, Polyline> routes;
   std::set<std::tuple<DiagramConnection::Kind, std::size_t, std::size_t>> drawn;
   for (TableLayout::Edge& edge : layout.edges) {
@@ -251,6 +344,9 @@ void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
     edge.route = entry->second;
     edge.is_hidden = edge.is_hidden || !drawn.emplace(edge.connection.kind, from, to).second;
   }
+  if (!can_route || !has_hosts) return;
+  reroute_obstructed_links(layout, topology, router);
+  add_arrows_along_cables(layout, topology, router);
 }
 
 }  // namespace nines

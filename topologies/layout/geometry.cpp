@@ -29,6 +29,10 @@ Box enclosing_box(const Box& a, const Box& b) {
   return {x, y, std::max(a.right(), b.right()) - x, std::max(a.bottom(), b.bottom()) - y};
 }
 
+Box grown_by(const Box& box, double margin) {
+  return {box.x - margin, box.y - margin, box.width + 2 * margin, box.height + 2 * margin};
+}
+
 Box box_around(Point centre, double width, double height) {
   return {centre.x - width / 2, centre.y - height / 2, width, height};
 }

@@ -30,6 +30,7 @@ struct Box {
 
 bool segment_crosses_box(const Box& box, Point a, Point b);
 Box enclosing_box(const Box& a, const Box& b);
+Box grown_by(const Box& box, double margin);
 Box box_around(Point centre, double width, double height);
 /// Returns where the line from the centre of `box` to `towards` leaves the box, at most halfway.
 Point border_point(const Box& box, Point towards);

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "topologies/layout/cable_routing.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {
@@ -18,9 +19,6 @@ constexpr double kCostOfBend = 20.0;      ///< in pixels of length
 constexpr std::size_t kMaxAvoidedBoxes = 12;
 constexpr std::size_t kMaxArrowsWithDetours = 200;
 
-Box grown_by(const Box& box, double margin) {
-  return {box.x - margin, box.y - margin, box.width + 2 * margin, box.height + 2 * margin};
-}
 double distance_between(Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); }
 
 /// Returns the shortest path from `from` to `to` over the corners of `boxes` (Dijkstra on their
@@ -60,8 +58,12 @@ std::set<DrawnRelation> summarised_dependencies(const TableLayout& layout,
   const std::vector<DrawnRelation> listed = list_dependencies(topology);
   std::set<DrawnRelation> all(listed.begin(), listed.end());
   for (const TableLayout::Row& row : layout.rows) {
-    if (!row.group || row.components.size() < (row.is_box ? 1U : 3U)) continue;
+    if (!row.group || row.components.empty()) continue;
     for (const DrawnRelation& relation : listed) {
+      const std::size_t min_members = row.is_box                                   ? 1
+                                      : relation.kind == DrawnRelation::Kind::data ? 2
+                                                                                   : 3;
+      if (row.components.size() < min_members) continue;
       const auto of_member = [&](std::size_t c) {
         return DrawnRelation{relation.kind, {false, c}, relation.to};
       };
@@ -79,17 +81,10 @@ std::set<DrawnRelation> summarised_dependencies(const TableLayout& layout,
 class RelationRouter {
  public:
   RelationRouter(TableLayout& layout, const Topology& topology)
-      : layout_(layout), topology_(topology) {
-    for (const TableLayout::ComponentCard& card : layout.cards) solids_.push_back(card.box);
-    for (const StreamArrow& stream : layout.streams) solids_.push_back(stream.label);
-    for (const TableLayout::Row& row : layout.rows) {
-      if (row.is_box) solids_.push_back(row.box);
-      if (row.group && !row.is_box)
-        solids_.push_back({0.0, row.box.centre().y - 20, layout.row_title_width - 24, 40.0});
-    }
-    for (const TableLayout::Column& column : layout.columns) {
-      solids_.push_back(
-          {column.box.x + 12, column.box.y + 10, estimate_text_width(column.name, 8.4), 20.0});
+      : layout_(layout), topology_(topology), solids_(solid_boxes(layout)) {
+    for (const TableLayout::Edge& edge : layout.edges) {
+      if (edge.is_routed_around)
+        append(taken_ports_, Polyline{edge.route.front(), edge.route.back()});
     }
     for (const Polyline& arrow : layout.request_arrows)
       append(taken_ports_, Polyline{arrow.front(), arrow.back()});
@@ -251,7 +246,9 @@ void route_relations(TableLayout& layout, const Topology& topology) {
   };
   for (const RequestHop& hop : list_request_hops(topology, kMaxDrawnHopsBetweenSteps)) {
     const DrawnRelation call{DrawnRelation::Kind::calls, hop.from, {true, hop.to_group}};
-    if (is_box(call.from) || is_box(call.to)) router.add(call);
+    if ((is_box(call.from) || is_box(call.to)) &&
+        !layout.hops_along_cables.contains({call.from, hop.to_group}))
+      router.add(call);
   }
   for (const DrawnRelation& relation : summarised_dependencies(layout, topology))
     router.add(relation);

@@ -24,16 +24,10 @@ std::size_t first_shard(const Topology& topology, std::size_t group) {
 /// Returns, by component, the number of links to the nearest client, or `kNotReached`.
 std::vector<std::size_t> hop_counts_from_clients(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
-  std::vector<std::vector<std::size_t>> neighbours(components.size());
+  std::map<std::size_t, std::vector<std::size_t>> neighbours = neighbours_by_component(topology);
   std::vector<std::size_t> distance(components.size(), kNotReached);
   std::deque<std::size_t> queue;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    if (components[c].link_end_components.size() == 2) {
-      neighbours[components[c].link_end_components[0]].push_back(
-          components[c].link_end_components[1]);
-      neighbours[components[c].link_end_components[1]].push_back(
-          components[c].link_end_components[0]);
-    }
     if (!components[c].has_network_role(NetworkRole::client)) continue;
     distance[c] = 0;
     queue.push_back(c);
@@ -96,6 +90,7 @@ class RowAssigner {
             }));
     add_group_rows();
     add_network_device_rows();
+    for (const std::size_t group : device_groups_) add_group_row(group);
     add_host_rows();
     add_row(rows_.end(), "servers", take_unplaced_components_if([](const auto& c) {
               return !c.has_network_role(NetworkRole::storage);
@@ -163,7 +158,10 @@ class RowAssigner {
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
       if (g != first_shard(topology_, g)) continue;
       const std::size_t outer = outermost_group(topology_, g);
-      if (!contains(order, outer)) add_group_row(order.emplace_back(outer));
+      if (contains(order, outer)) continue;
+      order.push_back(outer);
+      is_device_group(topology_, topology_.groups[outer]) ? device_groups_.push_back(outer)
+                                                          : add_group_row(outer);
     }
   }
 
@@ -202,9 +200,25 @@ class RowAssigner {
                  return distance[component] > entry.first;
                });
       };
-      add_row(std::ranges::find_if(rows_, is_farther), "devices-" + std::to_string(entry.first),
-              std::move(entry.second));
+      rows_.insert(
+          std::ranges::find_if(rows_, is_farther),
+          {"row:devices-" + std::to_string(entry.first), {}, device_sections(entry.second)});
     }
+  }
+
+  /// Gives each group of devices, such as a firewall pair, a frame within the row.
+  std::vector<DiagramRowContents::MemberSection> device_sections(std::vector<std::size_t> devices) {
+    std::vector<DiagramRowContents::MemberSection> sections;
+    std::erase_if(device_groups_, [&](std::size_t g) {
+      std::vector<std::size_t> members;
+      for (const std::size_t c : topology_.groups[g].component_members()) {
+        if (std::erase(devices, c) > 0) members.push_back(c);
+      }
+      if (!members.empty()) sections.push_back({g, members});
+      return !members.empty();
+    });
+    if (!devices.empty()) sections.push_back({{}, std::move(devices)});
+    return sections;
   }
 
   void add_host_rows() {
@@ -232,6 +246,7 @@ class RowAssigner {
   const Topology& topology_;
   const std::vector<bool>& is_embedded_;
   std::vector<bool> is_component_placed_;
+  std::vector<std::size_t> device_groups_;  ///< off the request path, and not yet in a row
   std::vector<DiagramRowContents> rows_;
 };
 

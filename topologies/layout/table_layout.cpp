@@ -1,6 +1,7 @@
 #include "topologies/layout/table_layout.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <tuple>
@@ -28,6 +29,7 @@ constexpr double kCountLabelWidth = 48.0;             // the "× 24" label on a 
 constexpr double kCardStackOffset = 8.0;              // pixels that a stack's rear cards stick out
 constexpr double kPairGap = kStreamLabelWidth + 8.0;  // between two cards with a direct stream
 constexpr double kMinRowTitleWidth = 144.0;
+constexpr double kMaxWidthBesideTable = 400.0;
 constexpr std::size_t kMaxReplicasPerLine = 8;  // a larger replicated group wraps or is stacked
 
 /// A grid of component cards: the members of one (nested) group within one vertical strip.
@@ -86,19 +88,21 @@ class TableLayoutBuilder {
     }
   }
 
-  TableLayout build() {
+  TableLayout build(NetworkPlace network_place) {
     find_rows_spanned_by_columns();
     const ChipPlanner chip_planner(topology_, layout_.replicated_groups, layout_.state,
                                    layout_.gauges);
     for (std::size_t r = 0; r < rows_.size(); ++r) make_card_grids(r, chip_planner);
     assign_guests_to_cards();
+    if (network_place == NetworkPlace::beside_table) choose_rows_beside_table();
     place_vertical_strips();
     // Route the streams once to learn which rows need space for them.
     place_rows();
     reserve_stream_bands();
     place_columns(place_rows());
     compute_bounds();
-    layout_.key = make_key(topology_, layout_, {0.0, layout_.bounds.bottom() + kCardGap});
+    layout_.key =
+        make_key(topology_, layout_, {layout_.bounds.x, layout_.bounds.bottom() + kCardGap});
     show_state(layout_, topology_, layout_.state);
     route_edges_and_arrows(layout_, topology_, std::move(connections_));
     route_relations(layout_, topology_);
@@ -465,9 +469,65 @@ class TableLayoutBuilder {
   double place_rows() {
     layout_.nested_groups.clear();
     double y = 0.0;
-    for (std::size_t r = 0; r < rows_.size(); r = end_of_line(r))
-      y = rows_[r].is_box() ? place_boxes(r, y) : place_row(r, y);
+    place_rows_beside_table();
+    if (width_beside_table_[1] > 0) y = kColumnHeaderHeight * column_header_level_count();
+    for (std::size_t r = 0; r < rows_.size(); r = end_of_line(r)) {
+      if (!layout_.rows[r].is_beside_table)
+        y = rows_[r].is_box() ? place_boxes(r, y) : place_row(r, y);
+    }
     return y;
+  }
+
+  /// Chooses the leading rows of clients and network devices, as far as they are narrow. A column
+  /// can be widened to hold some of them only if no other column stands beside it.
+  void choose_rows_beside_table() {
+    if (!has_hosts_on_network(topology_)) return;
+    const auto is_part_of_network = [&](std::size_t c) {
+      return topology_.components[c].has_network_role(NetworkRole::client) ||
+             topology_.components[c].has_network_role(NetworkRole::forwarder);
+    };
+    const bool can_widen_column =
+        vertical_strip_count_ == 1 &&
+        !std::ranges::all_of(rows_[last_row_spanned_by_columns_].components(), is_part_of_network);
+    std::vector<double> widths;
+    for (std::size_t r = 0; r < rows_.size() && !rows_[r].group; ++r) {
+      double width = 0.0;
+      for (const CardGrid& grid : card_grids_by_row_[r])
+        width = std::max(width, framed_width(r, grid));
+      if (width > kMaxWidthBesideTable || (is_spanned_by_columns(r) && !can_widen_column) ||
+          !std::ranges::all_of(rows_[r].components(), is_part_of_network))
+        break;
+      widths.push_back(width);
+    }
+    for (std::size_t r = 0; r < widths.size() && widths.size() > 1; ++r) {
+      layout_.rows[r].is_beside_table = true;
+      double& width = width_beside_table_[is_spanned_by_columns(r) ? 1 : 0];
+      width = std::max(width, widths[r]);
+    }
+  }
+
+  /// Places each such row as usual, and moves it left: into the widened column, or in front of it.
+  void place_rows_beside_table() {
+    const double column_margin = kCardGap * column_header_level_count();
+    const double inner_left = width_beside_table_[1] > 0 ? -kRowGap - width_beside_table_[1] : 0.0;
+    const std::array lefts{inner_left - (inner_left < 0 ? column_margin + kRowGap : kColumnGap) -
+                               width_beside_table_[0],
+                           inner_left};
+    std::array tops{0.0, kColumnHeaderHeight * column_header_level_count()};
+    for (std::size_t r = 0; r < rows_.size() && layout_.rows[r].is_beside_table; ++r) {
+      const std::size_t side = is_spanned_by_columns(r) ? 1 : 0;
+      const std::size_t first_frame = layout_.nested_groups.size();
+      const double bottom = place_member_sections(r, tops[side]);
+      const Box box{lefts[side], tops[side], width_beside_table_[side], bottom - tops[side]};
+      layout_.rows[r].box = box;
+      const double shift = box.centre().x - layout_.arrow_channel_x;
+      for (const CardGrid& grid : card_grids_by_row_[r]) {
+        for (const std::size_t card : grid.cards) layout_.cards[card].box.x += shift;
+      }
+      for (std::size_t f = first_frame; f < layout_.nested_groups.size(); ++f)
+        layout_.nested_groups[f].box.x += shift;
+      tops[side] = bottom + kRowGap;
+    }
   }
 
   /// Makes room below the members of each group whose streams do not run straight across a gap.
@@ -507,11 +567,14 @@ class TableLayoutBuilder {
           layout_.rows[first_row_spanned_by_columns_].box.y - kColumnHeaderHeight * nesting_levels;
       const double bottom =
           layout_.rows[last_row_spanned_by_columns_].box.bottom() + kCardGap * nesting_levels;
-      layout_.columns.push_back({column.domains,
-                                 column_name(column),
-                                 column.collapse_key,
-                                 {left, top, right - left, bottom - top},
-                                 column.nesting_depth});
+      Box box{left, top, right - left, bottom - top};
+      for (std::size_t r = 0; r < rows_.size() && layout_.rows[r].is_beside_table; ++r) {
+        if (is_spanned_by_columns(r))
+          box = enclosing_box(box, grown_by(layout_.rows[r].box, kCardGap * nesting_levels));
+      }
+      layout_.columns.push_back(
+          {column.domains, column_name(column), column.collapse_key, box, column.nesting_depth});
+      y = std::max(y, box.bottom() + kCardGap + kCardGap / 2);
     }
     place_empty_domains(y - kCardGap / 2);
   }
@@ -555,19 +618,23 @@ class TableLayoutBuilder {
     double right = 0.0;
     double bottom = 0.0;
     const auto add = [&](const Box& box) {
+      left = std::min(left, box.x);
       right = std::max(right, box.right());
       bottom = std::max(bottom, box.bottom());
     };
     for (const TableLayout::Row& row : layout_.rows) add(row.box);
     for (const TableLayout::Column& column : layout_.columns) add(column.box);
     for (const Polyline& arrow : layout_.request_arrows) {
-      for (const Point& point : arrow) left = std::min(left, point.x);
+      for (const Point& point : arrow) add({point.x, point.y});
+    }
+    for (const TableLayout::Edge& edge : layout_.edges) {
+      if (!edge.is_routed_around) continue;
+      for (const Point& point : edge.route) add({point.x, point.y});
     }
     for (const TableLayout::RelationArrow& arrow : layout_.relation_arrows) {
       Box box = arrow.label;
       for (const Point& point : arrow.route) box = enclosing_box(box, {point.x, point.y, 0.0, 0.0});
       add(box);
-      left = std::min(left, box.x);
     }
     layout_.bounds = {left, 0.0, right - left, bottom};
   }
@@ -590,6 +657,7 @@ class TableLayoutBuilder {
   std::vector<double> strip_left_edges_;
   std::vector<double> strip_widths_;
   double strips_right_edge_ = 0.0;
+  std::array<double, 2> width_beside_table_{};  ///< of the rows outside and inside the columns
   TableLayout layout_;
 };
 
@@ -597,10 +665,10 @@ class TableLayoutBuilder {
 
 TableLayout compute_table_layout(const Topology& topology,
                                  const std::set<std::string>& expanded_row_column_keys,
-                                 std::optional<DiagramState> start) {
+                                 std::optional<DiagramState> start, NetworkPlace network_place) {
   return TableLayoutBuilder(topology, expanded_row_column_keys,
                             start ? std::move(*start) : declared_diagram_state(topology))
-      .build();
+      .build(network_place);
 }
 
 void show_state(TableLayout& layout, const Topology& topology, DiagramState state) {

@@ -49,6 +49,7 @@ struct TableLayout {
     bool has_cards = false;        ///< false if the group's members are all drawn in other rows
     Box unplaced_guests_box = {};  ///< for the row's guests while they have no host
     bool is_box = false;  ///< see `DiagramRowContents::is_box`; such rows stand side by side
+    bool is_beside_table = false;  ///< see `NetworkPlace`
   };
   /// The frame of a group that is a member of the row's group.
   struct NestedGroupFrame {
@@ -65,8 +66,9 @@ struct TableLayout {
   };
   struct Edge {
     DiagramConnection connection;
-    Polyline route;          ///< empty if both ends are drawn as one stacked card
-    bool is_hidden = false;  ///< an arrow or another edge already shows this connection
+    Polyline route;                 ///< empty if both ends are drawn as one stacked card
+    bool is_hidden = false;         ///< an arrow or another edge already shows this connection
+    bool is_routed_around = false;  ///< by cable_routing.hpp, for want of a straight way
   };
 
   /// An arrow from a group stands for the same relation of each of its members.
@@ -83,6 +85,8 @@ struct TableLayout {
   std::vector<Column> columns;  ///< outer columns precede those they contain
   std::vector<Edge> edges;
   std::vector<Polyline> request_arrows;  ///< show the flow of requests from row to row
+  /// The calls from a client to a group that `request_arrows` follow through the network.
+  std::set<std::pair<ComponentOrGroupRef, std::size_t>> hops_along_cables;
   /// nullopt for links, streams and domains. An embedded guest has the card of its first host.
   std::vector<std::optional<std::size_t>> card_by_component;
   double row_title_width = 0.0;   ///< space for the group name at the left of each row
@@ -100,11 +104,16 @@ struct TableLayout {
   Box bounds_with_key() const;
 };
 
+/// Where the clients and network devices go if the topology has hosts. With the rows of guests,
+/// hosts and storage below them, they make a drawing that is too tall for a window.
+enum class NetworkPlace : unsigned char { above_table, beside_table };
+
 /// Lays out `topology`, which may be unfinished. The listed rows and columns are not collapsed.
 /// `start` defaults to `declared_diagram_state`.
 TableLayout compute_table_layout(const Topology& topology,
                                  const std::set<std::string>& expanded_row_column_keys = {},
-                                 std::optional<DiagramState> start = {});
+                                 std::optional<DiagramState> start = {},
+                                 NetworkPlace network_place = NetworkPlace::above_table);
 
 /// Lays out `topology` with a card centred on each of the `positions`, which are by name.
 TableLayout compute_free_layout(const Topology& topology,

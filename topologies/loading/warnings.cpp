@@ -15,6 +15,7 @@
 #include "topologies/features/hosting.hpp"
 #include "topologies/features/initial_placement.hpp"
 #include "topologies/features/maintenance.hpp"
+#include "topologies/features/parts_in_use.hpp"
 #include "topologies/features/replication.hpp"
 #include "topologies/features/ride_through.hpp"
 #include "topologies/features/stored_data.hpp"
@@ -135,6 +136,7 @@ std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlVal
   }
   if (system != nullptr) warn_isolated_members(topology, *system, diagnostics);
   warn_about_identical_fixed_lifetimes(topology, diagnostics);
+  warn_about_parts_without_effect(topology, diagnostics);
   warn_about_host_headroom(topology, diagnostics);
   warn_about_fleet_headroom(topology, diagnostics);
   warn_about_storage_that_fills_up(topology, diagnostics);
@@ -149,6 +151,7 @@ std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlVal
     warn_about_missing_replica(topology, group, diagnostics);
     warn_about_instant_switchover(topology, group, diagnostics);
     warn_about_uncounted_probes(group, diagnostics);
+    warn_about_shared_host(topology, group, diagnostics);
   }
   warn_about_scheduler_with_witness(topology, diagnostics);
   warn_about_unpromoted_replicas(topology, diagnostics);

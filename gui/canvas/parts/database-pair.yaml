@@ -2,15 +2,15 @@
 components:
   db-1:
     kind: node
+    part: server-x86
     failures:
       software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}
-      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
     source: round
   db-2:
     kind: node
+    part: server-x86
     failures:
       software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}
-      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
     source: round
 groups:
   db: {policy: primary_replica, members: [db-1, db-2]}

@@ -1,38 +1,20 @@
 components:
-  worker-1:
-    kind: node
-    failures:
-      kernel: {effect: silent, mttf: 180d, mttr: 5min}
-      hardware: {effect: silent, mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}
-    source: round
-  worker-2:
-    kind: node
-    failures:
-      kernel: {effect: silent, mttf: 180d, mttr: 5min}
-      hardware: {effect: silent, mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}
-    source: round
-  worker-3:
-    kind: node
-    failures:
-      kernel: {effect: silent, mttf: 180d, mttr: 5min}
-      hardware: {effect: silent, mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}
-    source: round
+  worker-1: {kind: node, part: server-x86}
+  worker-2: {kind: node, part: server-x86}
+  worker-3: {kind: node, part: server-x86}
   pod-1:
     kind: node
-    failures:
-      crash: {mttf: 20d, mttr: 10s}
+    part: container
     runs_on: {hosts: [worker-1, worker-2, worker-3], first_host: worker-1, start: 20s}
     source: round
   pod-2:
     kind: node
-    failures:
-      crash: {mttf: 20d, mttr: 10s}
+    part: container
     runs_on: {hosts: [worker-1, worker-2, worker-3], first_host: worker-2, start: 20s}
     source: round
   pod-3:
     kind: node
-    failures:
-      crash: {mttf: 20d, mttr: 10s}
+    part: container
     runs_on: {hosts: [worker-1, worker-2, worker-3], first_host: worker-3, start: 20s}
     source: round
 groups:

@@ -1,17 +1,7 @@
 # The group gets its VRRP timers from topologies/editing/text/default_settings.cpp.
 components:
-  lb-1:
-    kind: load_balancer
-    failures:
-      software: {mttf: 180d, mttr: 5min}
-      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
-    source: round
-  lb-2:
-    kind: load_balancer
-    failures:
-      software: {mttf: 180d, mttr: 5min}
-      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
-    source: round
+  lb-1: {kind: load_balancer, part: load-balancer-appliance}
+  lb-2: {kind: load_balancer, part: load-balancer-appliance}
 groups:
   edge: {policy: active_standby, members: [lb-1, lb-2]}
 layout:

@@ -243,9 +243,13 @@ class SweepChartBuilder {
     chart().bar_series = {{"", SeriesColor::first, true, {}}, {"", SeriesColor::second, true, {}}};
     for (const auto& [factor, lowest, highest] : rows) {
       const auto y = static_cast<double>(chart().y.categories.size());
-      chart().y.categories.push_back(study_.factors[factor].display_name());
+      std::string& category =
+          chart().y.categories.emplace_back(study_.factors[factor].display_name());
       for (const std::size_t d : {lowest, highest}) {
         if (d == 0) continue;
+        // The levels are named in the order of their bars.
+        category += (d == highest && lowest != 0 ? " / " : ": ") +
+                    study_.factors[factor].levels[*level(d, factor)].display_name();
         chart().bar_series[(d == lowest) == is_more_better() ? 0 : 1].bars.push_back(
             {y - 0.3, y + 0.3, change(d), {}, {}});
         result_.points.push_back({change(d), y, d});
@@ -283,7 +287,12 @@ std::vector<SweepMeasure> measures_by_interest(const StoredResults& results) {
   for (const auto& [measure, column] : results.columns) {
     const auto usual = std::ranges::find(kUsualMeasures, measure.key,
                                          [](const auto& m) { return std::string(m.first); });
-    const auto [least, most] = range_of_values(column);
+    // The few runs of an unfinished design differ from the others by chance.
+    StoredResults::Column finished;
+    for (std::size_t d = 0; d < column.size(); ++d) {
+      if (results.statuses[d] == StoredResults::Status::finished) finished.push_back(column[d]);
+    }
+    const auto [least, most] = range_of_values(finished);
     ranked.emplace(
         std::tuple(!reports_measure(results.study(), measure.key), usual == kUsualMeasures.end(),
                    !(most > 1.05 * least), usual - kUsualMeasures.begin()),

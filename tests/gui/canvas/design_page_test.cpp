@@ -14,17 +14,24 @@
 #include "gui/results/remedies.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
-#include "tests/gui/window.hpp"
+#include "tests/gui/plan/user_input.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::gui::test::design_page_test {
 namespace {
 
-class DesignPage : public MainWindowTest {
+class DesignPage : public UserInputTest {
  protected:
   void add(const QString& kind) {
     ASSERT_FALSE(window().canvas().add_palette_entry_to_design(kind).isEmpty()) << to_utf8(kind);
+    expect_no_problems();
+  }
+  void add_and_answer(const QString& kind, const QString& answer) {
+    ASSERT_FALSE(window().canvas().add_palette_entry_to_design(kind).isEmpty()) << to_utf8(kind);
+    wait_until_idle();
+    click("next-step");
+    click_menu_item(answer);
     expect_no_problems();
   }
   void expect_no_problems() {
@@ -64,15 +71,19 @@ TEST_F(DesignPage, DatabasePairIsDownForHalfAMinuteAtEachFailureOfItsPrimary) {
   EXPECT_TRUE(contains_text(form(), "takes over after 30"));
   window().results_page().start_simulation(640, "1y", 1);
   wait_until_idle();
-  // The primary fails every 120 d and every 4 y: 3.29 failovers of 30 s a year are 5.50 nines.
-  EXPECT_NEAR(window().results_page().snapshot().service_estimates().nines.value, 5.50, 0.1);
+  // The primary fails every 120 d and every 3.8 y: 3.3 failovers of 30 s a year. Repairs of 38.5 h
+  // leave both servers down for another 45 s a year. That is 5.34 nines.
+  EXPECT_NEAR(window().results_page().snapshot().service_estimates().nines.value, 5.34, 0.1);
 }
 
 TEST_F(DesignPage, ReadyMadePartsCiteEveryValueAndHaveShortLines) {
-  for (const char* kind :
-       {"part:load-balancer-pair", "part:web-servers", "part:kubernetes-deployment",
-        "part:database-pair", "part:database-pair", "rack", "rack", "data_centre"})
-    add(kind);
+  add("part:load-balancer-pair");
+  add("part:web-servers");
+  add_and_answer("part:kubernetes-deployment", "Let web call app");
+  add("part:database-pair");
+  add_and_answer("part:database-pair", "Let app call db-5");
+  for (const char* kind : {"rack", "rack", "data_centre"}) add(kind);
+  ASSERT_TRUE(document().validated_topology());
   const Topology& topology = *document().validated_topology();
   for (const TopologyGroup& group : topology.groups)
     EXPECT_NE(group.spec.detection->method.text, "perfect") << group.name;

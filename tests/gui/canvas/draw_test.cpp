@@ -23,9 +23,10 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   drop_from_palette("switch", {-220, 160});
   drop_from_palette("storage", {200, -50});
   // Add a component by pressing Enter in the palette.
-  w.workspace().design.palette.setCurrentRow(7);
-  w.workspace().design.palette.setFocus();
-  QTest::keyClick(&w.workspace().design.palette, Qt::Key_Return);
+  auto& palette = w.workspace().design.palette;
+  palette.setCurrentItem(palette.findItems("Server", Qt::MatchExactly).front());
+  palette.setFocus();
+  QTest::keyClick(&palette, Qt::Key_Return);
   EXPECT_EQ(w.scene().component_items().size(), 10u);
   EXPECT_NE(w.scene().find_component_item("users"), nullptr);
   EXPECT_NE(w.scene().find_component_item("lb-2"), nullptr);
@@ -106,7 +107,7 @@ TEST_F(CanvasEditing, NextStepButtonBuildsAValidTopologyWithFailureModes) {
   for (int i = 0; i < 5; ++i) w.next_step_bar().button()->click();
   EXPECT_FALSE(w.next_step_bar().isVisible());
   ASSERT_TRUE(document().validated_topology()) << document().text();
-  EXPECT_EQ(document().validated_topology()->components[0].source->table("failures").size(), 2U)
+  EXPECT_EQ(document().validated_topology()->components[0].failure_modes().size(), 1U)
       << document().text();
 }
 

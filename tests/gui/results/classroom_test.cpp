@@ -87,7 +87,7 @@ TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {
   w.show_page(Page::design);
   ASSERT_TRUE(w.next_step_bar().button()->isVisible());
   w.next_step_bar().button()->click();
-  EXPECT_NE(document().text().find("failures"), std::string::npos);
+  EXPECT_NE(document().text().find("part: server-x86"), std::string::npos);
 }
 
 /// Returns the contrast ratio of two colours, computed from relative luminance as in WCAG 2.1.

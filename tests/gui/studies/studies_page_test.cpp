@@ -140,5 +140,29 @@ TEST_F(StudiesInGui, ADamagedStoreGivesAMessageAndLeavesTheDesign) {
   EXPECT_EQ(document().text(), kLaggingPair);
 }
 
+TEST_F(StudiesInGui, ListsTheBundledStudiesAndAsksBeforeItDiscardsResults) {
+  click_tab("Studies");
+  auto& examples = visible<QListWidget>("bundled-studies");
+  ASSERT_EQ(examples.count(), std::ssize(study_library_names()));
+  const QListWidgetItem* const item =
+      examples.findItems("Health-check", Qt::MatchStartsWith).front();
+  QTest::mouseClick(examples.viewport(), Qt::LeftButton, {},
+                    examples.visualItemRect(item).center());
+  wait_until_idle();
+  ASSERT_GT(results().done_count(), 0U);
+  int question_count = 0;
+  page().ask_about_results = [&] {
+    ++question_count;
+    return QMessageBox::Cancel;
+  };
+  EXPECT_FALSE(window().close());
+  page().open(source_file("studies/library/two-racks.yaml"));
+  EXPECT_EQ(question_count, 2);
+  EXPECT_EQ(results().study().name, "health-check-interval");
+  click_and_save_as("study-export", "figures.csv");
+  EXPECT_TRUE(window().close());
+  EXPECT_EQ(question_count, 2);
+}
+
 }  // namespace
 }  // namespace nines::gui::test

@@ -9,7 +9,8 @@ namespace {
 
 /// Returns true for hints that need a human decision: a network path, or reserved capacity.
 bool needs_human_decision(const std::string& hint) {
-  return hint.starts_with("VRRP works only ") || hint.starts_with("reserve one host's ");
+  return hint.starts_with("VRRP works only ") || hint.starts_with("reserve one host's ") ||
+         hint.starts_with("make it a member, a host or ");
 }
 
 std::string first_warning(const std::string& text) {
@@ -111,9 +112,10 @@ TEST(Warnings, ReportAlertsThatMissFailures) {
 }
 
 TEST(Warnings, ReportFailoverQuorumProblems) {
-  const auto warning_with_keys = [](const std::string& keys) {
+  const auto warning_with_keys = [](const std::string& keys, int node_count = 6) {
     return first_warning(
-        "nines: 1\ncomponents:\n  users: {kind: client}\n  r-[1..6]: {kind: node}\ngroups: {g: "
+        "nines: 1\ncomponents:\n  users: {kind: client}\n  r-[1.." + std::to_string(node_count) +
+        "]: {kind: node}\ngroups: {g: "
         "{policy: primary_replica, replication: {lag: 1s}, detection: {heartbeat: {}}, " +
         keys + "}}\nservices: {s: {from: users, through: g}}\n");
   };
@@ -123,10 +125,10 @@ TEST(Warnings, ReportFailoverQuorumProblems) {
   EXPECT_EQ(warning_with_keys(shards + ", voters: primaries"), "");
   EXPECT_EQ(warning_with_keys(shards + ", voters: primaries, goes_on: true"), "");
   EXPECT_EQ(warning_with_keys(shards + ", voters: none"), "");
-  EXPECT_NE(warning_with_keys("members: [r-1, r-2], quorum: true").find("never fails over"),
+  EXPECT_NE(warning_with_keys("members: [r-1, r-2], quorum: true", 2).find("never fails over"),
             std::string::npos);
-  EXPECT_EQ(warning_with_keys("members: [r-1, r-2, r-3], quorum: true"), "");
-  EXPECT_EQ(warning_with_keys("members: [r-1, r-2], quorum: true, witness: r-3"), "");
+  EXPECT_EQ(warning_with_keys("members: [r-1, r-2, r-3], quorum: true", 3), "");
+  EXPECT_EQ(warning_with_keys("members: [r-1, r-2], quorum: true, witness: r-3", 3), "");
 }
 
 TEST(Warnings, ReportMaxSurgeOnStatefulGroups) {

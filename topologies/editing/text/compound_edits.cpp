@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/clipboard.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
@@ -19,12 +20,6 @@ namespace nines {
 namespace {
 
 using Names = std::vector<std::string>;
-
-Names component_names(const Topology& topology, const std::vector<std::size_t>& components) {
-  Names names;
-  for (const std::size_t c : components) names.push_back(topology.components[c].name);
-  return names;
-}
 
 /// Writes a group's `members`, unless its wildcards already match `new_members`. Also updates
 /// per-member lists such as `weights`, where a new member copies the last member's value.
@@ -61,13 +56,6 @@ bool set_group_members(EditableYamlText& edit, const std::string& group, const N
 bool is_in_rack(const Topology& topology, const TopologyComponent& component) {
   return !component.failure_domains.empty() &&
          is_rack(topology.components[component.failure_domains[0]]);
-}
-
-/// Returns true for rack-mounted equipment; false for clients, pods and carrier networks.
-bool is_rackable(const TopologyComponent& c) {
-  return c.is_network_node() && !c.has_network_role(NetworkRole::client) &&
-         c.candidate_hosts.empty() && c.kind != nullptr && c.kind->schema.name != "internet" &&
-         c.kind->schema.name != "wan";
 }
 
 /// Returns the share of each row's components that one more domain should get, taken from the
@@ -122,11 +110,11 @@ bool copy_connections(EditableYamlText& edit, const Topology& old_topology,
   const Topology new_topology = parse_topology(edit);
   std::set<Names> existing_links;
   for (const TopologyComponent& c : new_topology.components)
-    existing_links.insert(component_names(new_topology, c.link_end_components));
+    existing_links.insert(names_of(new_topology, c.link_end_components));
   for (const TopologyComponent& c : old_topology.components) {
     const bool is_incoming_stream =
         c.replication_target && old_topology.components[*c.replication_target].name == original;
-    Names ends = component_names(old_topology, c.link_end_components);
+    Names ends = names_of(old_topology, c.link_end_components);
     if (!is_incoming_stream && !contains(ends, original)) continue;
     std::ranges::replace(ends, original, clone);
     if (!is_incoming_stream &&
@@ -143,16 +131,6 @@ bool copy_connections(EditableYamlText& edit, const Topology& old_topology,
       return false;
   }
   return true;
-}
-
-/// Links the members of each group that has failover or peer traffic, so that they can communicate.
-bool link_cluster_members(EditableYamlText& edit, const Topology& topology) {
-  return std::ranges::all_of(topology.groups, [&](const TopologyGroup& group) {
-    const Names members = component_names(topology, group.component_members());
-    return group.policy == nullptr ||
-           !(group.policy->has_active_standby_roles || group.policy->has_peer_traffic) ||
-           add_links(edit, members, members);
-  });
 }
 
 /// Returns the first unused name with the stem of `original` and a number from 2, e.g. "web-3".
@@ -287,29 +265,28 @@ std::map<std::string, std::string> clone_domain(EditableYamlText& edit, const To
 
 }  // namespace
 
-bool add_missing_links(EditableYamlText& edit) {
-  const Topology topology = parse_topology(edit);
-  std::map<std::size_t, int> link_counts;
-  for (const TopologyComponent& c : topology.components) {
-    for (const std::size_t end : c.link_end_components) ++link_counts[end];
+bool is_rackable(const TopologyComponent& c) {
+  return c.is_network_node() && !c.has_network_role(NetworkRole::client) &&
+         c.candidate_hosts.empty() && c.kind != nullptr && !is_carrier_network(c);
+}
+
+ElementNames request_steps_as_written(const EditableYamlText& edit, const std::string& service) {
+  const YamlValue* const through = edit.find({"services", service, "through"});
+  if (through == nullptr || through->kind == YamlValue::Kind::map) return {};
+  ElementNames steps;
+  for (const YamlValue& step :
+       through->kind == YamlValue::Kind::sequence ? through->items : std::vector{*through}) {
+    steps.push_back(step.kind == YamlValue::Kind::scalar ? yaml_scalar(step.text, true)
+                                                         : to_flow_yaml(step));
   }
-  std::optional<std::size_t> hub;
-  for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    if (topology.components[c].has_network_role(NetworkRole::forwarder) &&
-        (!hub || link_counts[c] > link_counts[*hub]))
-      hub = c;
-  }
-  for (const RequestHop& hop : list_request_hops(topology)) {
-    std::vector<std::size_t> from = topology.leaf_components(hop.from);
-    std::vector<std::size_t> to = topology.leaf_components({true, hop.to_group});
-    if (hub) {
-      append(to, std::exchange(from, {*hub}));
-      std::erase_if(to, [&](std::size_t c) { return link_counts[c] > 0; });
-    }
-    if (!add_links(edit, component_names(topology, from), component_names(topology, to)))
-      return false;
-  }
-  return hub || link_cluster_members(edit, topology);
+  return steps;
+}
+
+bool insert_request_step(EditableYamlText& edit, const std::string& service, std::size_t index,
+                         const std::string& group) {
+  ElementNames steps = request_steps_as_written(edit, service);
+  steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(index), yaml_scalar(group, true));
+  return edit.set({"services", service, "through"}, "[" + join(steps, ", ") + "]");
 }
 
 bool add_to_request_path(EditableYamlText& edit, const std::string& group,
@@ -329,21 +306,18 @@ bool add_to_request_path(EditableYamlText& edit, const std::string& group,
                      from, {group}))
       return false;
   } else {
-    const KeyPath path{"services", topology.services.front().name, "through"};
-    const YamlValue* const through = edit.find(path);
-    if (through == nullptr || through->kind == YamlValue::Kind::map)
-      return true;  // `through` is missing or a map, so the user must add the group by hand
-    const std::vector<YamlValue> steps =
-        through->kind == YamlValue::Kind::sequence ? through->items : std::vector{*through};
-    Names step_texts;
-    for (const YamlValue& step : steps) {
-      if (!next_group.empty() && step.text == next_group)
-        step_texts.push_back(yaml_scalar(group, true));
-      step_texts.push_back(edit.text().substr(step.span.begin, step.span.end - step.span.begin));
-      if (step_texts.back().find('\n') != std::string::npos) return true;
+    const ElementNames steps = request_steps_as_written(edit, topology.services.front().name);
+    if (steps.empty()) return true;  // the user must add the group by hand
+    const auto next = std::ranges::find(steps, yaml_scalar(next_group, true));
+    // The diagram has one arrow for all services that share a step, so all of them get the group.
+    const bool is_first = next == steps.begin();
+    for (const TopologyService& service : topology.services) {
+      const ElementNames own = request_steps_as_written(edit, service.name);
+      const auto anchor = std::ranges::find(own, is_first ? *next : next[-1]);
+      const auto index = static_cast<std::size_t>(anchor - own.begin()) + (is_first ? 0 : 1);
+      if (anchor != own.end() && !insert_request_step(edit, service.name, index, group))
+        return false;
     }
-    if (step_texts.size() == steps.size()) step_texts.push_back(yaml_scalar(group, true));
-    if (!edit.set(path, "[" + join(step_texts, ", ") + "]")) return false;
   }
   return !topology.has_links() || add_missing_links(edit);
 }
@@ -384,7 +358,7 @@ std::vector<std::string> choose_components_for_new_rack(const Topology& topology
       unracked.push_back(c);
     }
   }
-  if (!unracked.empty()) return component_names(topology, unracked);
+  if (!unracked.empty()) return names_of(topology, unracked);
   std::vector<std::size_t> chosen = equal_share_of_each_row(topology, racks.size());
   if (chosen.empty()) return {};
   // A rack belongs to one site, so leave out the components of other sites.
@@ -392,7 +366,17 @@ std::vector<std::string> choose_components_for_new_rack(const Topology& topology
   std::erase_if(chosen, [&](std::size_t c) {
     return domains_other_than_rack(topology, components[c]) != site;
   });
-  return component_names(topology, chosen);
+  return names_of(topology, chosen);
+}
+
+std::string add_ups(EditableYamlText& edit) {
+  const std::string name =
+      locate_entry(edit.root(), "ups") ? unused_name(edit.root(), "ups") : "ups";
+  const bool is_added =
+      (edit.find({"nines"}) != nullptr || edit.set({"nines"}, "1")) &&
+      (locate_entry(edit.root(), "mains") || edit.set({"domains", "mains"}, kDefaultMains)) &&
+      edit.set({"domains", name}, kDefaultUps);
+  return is_added ? "domain:" + name : "";
 }
 
 bool is_rack(const TopologyComponent& domain) {
@@ -402,13 +386,24 @@ bool is_rack(const TopologyComponent& domain) {
 bool add_data_centre(EditableYamlText& edit, const std::string& name,
                      const std::vector<std::string>& contents) {
   if (edit.find({"nines"}) == nullptr && !edit.set({"nines"}, "1")) return false;
-  const std::size_t linked_count = parse_topology(edit).link_endpoints().size();
+  const Topology before = parse_topology(edit);
   if (!edit.set({"domains", name}, kDefaultDataCentre)) return false;
   for (const std::string& element : contents) {
     if (!move_to_domain(edit, element, name)) return false;
   }
-  // A component that leaves its rack also leaves the links to "domain:rack-a".
-  return parse_topology(edit).link_endpoints().size() == linked_count || add_missing_links(edit);
+  // A component that leaves its rack also leaves the links to "domain:rack-a". It keeps its
+  // neighbours through links of its own.
+  const Topology after = parse_topology(edit);
+  const std::set<std::size_t> linked = after.link_endpoints();
+  const auto is_cut_off = [&](const std::string& component) {
+    const std::optional<ComponentOrGroupRef> ref = find_element(after, component);
+    return ref && !linked.contains(ref->index);
+  };
+  return std::ranges::all_of(before.components, [&](const TopologyComponent& link) {
+    const Names ends =
+        names_of(before, {link.link_end_components.begin(), link.link_end_components.end()});
+    return std::ranges::none_of(ends, is_cut_off) || add_link(edit, ends.front(), ends.back());
+  });
 }
 
 std::vector<std::string> choose_contents_for_new_data_centre(const Topology& topology) {
@@ -424,14 +419,14 @@ std::vector<std::string> choose_contents_for_new_data_centre(const Topology& top
     std::vector<std::size_t>& racks = racks_by_site[element.failure_domains.front()];
     if (is_rack(element)) racks.push_back(c);
   }
-  if (!homeless.empty() || racks_by_site.empty()) return component_names(topology, homeless);
+  if (!homeless.empty() || racks_by_site.empty()) return names_of(topology, homeless);
   std::vector<std::size_t> racks =
       std::ranges::max_element(racks_by_site, {}, [](const auto& site) {
         return site.second.size();
       })->second;
   racks.erase(racks.begin(), racks.end() - std::ssize(racks) / 2);
-  return component_names(
-      topology, racks.empty() ? equal_share_of_each_row(topology, racks_by_site.size()) : racks);
+  return names_of(topology,
+                  racks.empty() ? equal_share_of_each_row(topology, racks_by_site.size()) : racks);
 }
 
 bool move_to_domain(EditableYamlText& edit, const std::string& component,
@@ -452,7 +447,7 @@ bool move_to_group(EditableYamlText& edit, const std::string& component, const s
   std::string old_group;
   for (const DiagramRowContents& row : rows) {
     for (const DiagramRowContents::MemberSection& section : row.member_sections) {
-      if (row.group && contains(component_names(topology, section.components), component))
+      if (row.group && contains(names_of(topology, section.components), component))
         old_group = topology.groups[section.nested_group.value_or(*row.group)].declared_name();
     }
   }

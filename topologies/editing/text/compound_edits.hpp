@@ -11,21 +11,28 @@
 
 namespace nines {
 
-/// Inserts `group` into the first service's path, before `next_group` or else at the end. Adds a
-/// client and a service if there is no service, and links if the design uses links.
+/// Inserts `group` into the first service's path, before `next_group` or else at the end, and at
+/// the same place into the other paths. Adds a client and a service if there is no service, and
+/// links if the design uses links.
 bool add_to_request_path(EditableYamlText& edit, const std::string& group,
                          const std::string& next_group);
 
-/// Links the unlinked components on request paths to the network device with the most links.
-/// Without a device, links each step of a service to the next, and the members of clusters.
-bool add_missing_links(EditableYamlText& edit);
+/// Returns the YAML of each step in the `through` of `service`; none if that is not a list or name.
+ElementNames request_steps_as_written(const EditableYamlText& edit, const std::string& service);
+bool insert_request_step(EditableYamlText& edit, const std::string& service, std::size_t index,
+                         const std::string& group);
 
+/// Returns true for rack-mounted equipment; false for clients, pods and carrier networks.
+bool is_rackable(const TopologyComponent& component);
 /// Adds a rack that can lose power and moves `members` into it. They keep their other domains.
 bool add_rack(EditableYamlText& edit, const std::string& name,
               const std::vector<std::string>& members);
 /// Returns the components for a new rack: those of one zone that have no rack or, if all have one,
 /// an equal share of each group's members, taken from the fullest racks.
 std::vector<std::string> choose_components_for_new_rack(const Topology& topology);
+
+/// Adds an empty domain for a UPS, and the mains if there are none. Returns its name, or "".
+std::string add_ups(EditableYamlText& edit);
 
 /// Returns true for a domain named "rack…". Racks have no type of their own.
 bool is_rack(const TopologyComponent& domain);

@@ -5,6 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/assumptions/assumptions.hpp"
+#include "topologies/document/parts.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
 
@@ -20,6 +21,10 @@ bool all_members_are(const Topology& topology, const TopologyGroup& group, const
     return !member.is_group && topology.components[member.index].kind != nullptr &&
            topology.components[member.index].kind->schema.name == kind;
   });
+}
+
+bool are_carrier_networks(const Topology& topology, const TopologyGroup& group) {
+  return all_members_are(topology, group, "internet") || all_members_are(topology, group, "wan");
 }
 
 /// Returns the value of `detection`. Timers that are left out have the defaults of the file format,
@@ -46,6 +51,10 @@ std::string detection_yaml(const Topology& topology, const TopologyGroup& group,
            "agreement: \"corosync.conf(5): consensus is 1.2 times the token timeout\"}}}";
   }
   if (method != "delay") return method;
+  if (are_carrier_networks(topology, group)) {
+    return "{delay: {down: uniform(60s 70s), source: {down: \"derived: OpenWrt mwan3track: "
+           "down 5, interval 10 s, timeout 4 s\"}}}";
+  }
   if (!group.policy->uses_replication_streams) return "{delay: {down: 30s, source: {down: round}}}";
   return "{delay: {down: uniform(20s 30s), "
          "source: {down: \"derived: Patroni 3.0: the leader key has ttl 30 s and loop_wait 10 "
@@ -59,13 +68,21 @@ std::string default_detection_method(const Topology& topology, const TopologyGro
   if (policy.has_active_standby_roles) {
     if (policy.uses_replication_streams || group.component_members().size() < group.members.size())
       return "delay";
-    return all_members_are(topology, group, "load_balancer") ? "vrrp" : "heartbeat";
+    if (are_carrier_networks(topology, group)) return "delay";
+    const auto are_all = [&](const char* kind) { return all_members_are(topology, group, kind); };
+    return are_all("load_balancer") || are_all("firewall") || are_all("router") ? "vrrp"
+                                                                                : "heartbeat";
   }
   const bool balances_load = find_parameter(policy.schema, "balance") != nullptr;
   return balances_load && group.members.size() > 1 ? "health_check" : "";
 }
 
 }  // namespace
+
+std::string new_component_yaml(const std::string& kind) {
+  const PartsCatalogueEntry* const part = typical_part_of_kind(kind);
+  return "{kind: " + kind + (part == nullptr ? "" : ", part: " + part->name) + "}";
+}
 
 bool add_default_failover_settings(EditableYamlText& edit, const std::string& group_name) {
   const Topology topology = parse_topology(edit);
@@ -86,10 +103,10 @@ bool add_default_failover_settings(EditableYamlText& edit, const std::string& gr
   if (group->spec.promotion.is(PromotionMode::failover) && !group->spec.lease &&
       group->members.size() > 1 && !edit.set(path("lease"), kPatroniLease))
     return false;
-  // A VRRP backup serves as soon as it claims the address. Other standbys need time to promote a
-  // replica or to start the service.
+  // A VRRP backup serves as soon as it claims the address, and a line as soon as it has the route.
+  // Other standbys need time to promote a replica or to start the service.
   if (!group->policy->has_active_standby_roles || method == "vrrp" ||
-      group->spec.failover.is_explicit())
+      are_carrier_networks(topology, *group) || group->spec.failover.is_explicit())
     return true;
   return set_round_estimate(edit, path("failover"),
                             group->policy->uses_replication_streams ? "5s" : "20s");

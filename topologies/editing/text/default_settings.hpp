@@ -9,12 +9,28 @@
 namespace nines {
 
 inline constexpr const char* kDefaultRackFailures = "{power: {mttf: 3y, mttr: 4h, source: round}}";
-inline constexpr const char* kDefaultServerFailures =
-    "{software: {mttf: 60d, mttr: 5min, source: round}, "
-    "hardware: {effect: silent, mttf: 4y, mttr: 8h, source: round}}";
 inline constexpr const char* kDefaultDataCentre = "{part: zone}";
+inline constexpr const char* kDefaultMains = "{part: mains-us}";
+inline constexpr const char* kDefaultUps =
+    "{part: ups, depends_on: mains, ride_through: 17min, recharge: 3h, source: {"
+    "ride_through: \"stated by the maker: APC Smart-UPS SMT1500 at half load; secondary source\", "
+    "recharge: \"derived: Eaton support: about ten times the discharge time\"}}";
+inline constexpr const char* kDefaultSingleHost =
+    "{start: 97s, source: {start: \"measured: Mao and Humphrey, IEEE CLOUD 2012, a Linux VM\"}}";
+inline constexpr const char* kDefaultHostCluster =
+    "{evicted_after: 15s, start: 97s, source: {"
+    "evicted_after: \"VMware vSphere HA: a host has failed after 15 s without heartbeats\", "
+    "start: \"measured: Mao and Humphrey, IEEE CLOUD 2012, a Linux VM\"}}";
+inline constexpr const char* kDefaultMirrorSettings =
+    "replication: {mode: synchronous, degrade_after: 10s}, failover: 30s, source: round";
+inline constexpr const char* kDefaultBackup = "{every: 1d, ship: 2h, restore: 4h, source: round}";
+inline constexpr const char* kDefaultDataLoss =
+    "{mttf: 20y, mttr: 24h, destroys_data: true, source: round}";
 inline constexpr const char* kDefaultReplicationLag = "300ms";
 inline constexpr const char* kDefaultSnapshotInterval = "15min";
+
+/// Returns the YAML of a new component: its kind, and the catalogue's part for that kind.
+std::string new_component_yaml(const std::string& kind);
 
 /// Gives `group` the detection, failover time and replication lag that are typical of its policy
 /// and members. Keeps the values that the group already has.

@@ -3,8 +3,12 @@
 #include <algorithm>
 #include <set>
 
+#include "engine/base/lists.hpp"
+#include "topologies/document/parts.hpp"
+#include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/text/hosting_edits.hpp"
 #include "topologies/editing/text/redundancy.hpp"
 #include "topologies/layout/rows.hpp"
 #include "topologies/loading/load.hpp"
@@ -45,37 +49,37 @@ Position position_left_or_right_of_diagram(const EditableYamlText& edit, double 
 }
 
 bool add_server(EditableYamlText& edit) {
-  return add_component(edit, unused_name(edit.root(), "server"),
-                       std::string("{kind: node, failures: ") + kDefaultServerFailures + "}",
+  return add_component(edit, unused_name(edit.root(), "server"), new_component_yaml("node"),
                        position_left_or_right_of_diagram(edit, 1.0));
 }
 
-/// Puts the servers into one `active_active` group for each name stem, such as "web".
-bool put_servers_into_groups(EditableYamlText& edit, const Topology& topology) {
-  std::vector<std::pair<std::string, std::vector<std::string>>> groups;
-  const bool has_servers = std::ranges::any_of(topology.components, [](const auto& c) {
-    return c.has_network_role(NetworkRole::end_point);
-  });
-  for (const TopologyComponent& c : topology.components) {
-    if (has_servers ? !c.has_network_role(NetworkRole::end_point)
-                    : !c.is_network_node() || c.has_network_role(NetworkRole::client))
-      continue;
-    const std::string stem = name_without_numbering(c.name);
-    const auto it = std::ranges::find_if(groups, [&](const auto& g) { return g.first == stem; });
-    (it == groups.end() ? groups.emplace_back(stem, std::vector<std::string>{}) : *it)
-        .second.push_back(c.name);
+/// Returns the servers that could take requests, which leaves out hosts.
+std::vector<std::size_t> find_request_servers(const Topology& topology) {
+  std::vector<std::size_t> servers;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    if (topology.components[c].has_network_role(NetworkRole::end_point) && !is_host(topology, c))
+      servers.push_back(c);
   }
-  return std::ranges::all_of(groups, [&](const auto& group) {
-    const std::string name = locate_entry(edit.root(), group.first)
-                                 ? unused_name(edit.root(), group.first + "-group")
-                                 : group.first;
-    return add_group(edit, name, "active_active", group.second);
+  return servers;
+}
+
+/// True if the servers are in no group and differ only in their number, as "web-1" and "web-2" do.
+bool are_ungrouped_peers(const Topology& topology, const std::vector<std::size_t>& servers) {
+  return !servers.empty() && std::ranges::all_of(servers, [&](std::size_t c) {
+    return group_containing(topology, c) == nullptr &&
+           name_without_numbering(topology.components[c].name) ==
+               name_without_numbering(topology.components[servers.front()].name);
   });
 }
 
-bool add_all_groups_to_request_path(EditableYamlText& edit, const Topology& topology) {
-  return std::ranges::all_of(assign_rows(topology), [&](const DiagramRowContents& row) {
-    return !row.group || add_to_request_path(edit, row.collapse_key, {});
+bool give_catalogue_failures(EditableYamlText& edit, const Topology& topology) {
+  return std::ranges::all_of(topology.components, [&](const TopologyComponent& c) {
+    const PartsCatalogueEntry* const part =
+        c.kind == nullptr ? nullptr : typical_part_of_kind(c.kind->schema.name);
+    const std::optional<YamlEntryLocation> at = locate_entry(edit.root(), c.name);
+    return part == nullptr || !at ||
+           (edit.set({at->section, at->key, "part"}, part->name) &&
+            erase_value_and_citation(edit, {at->section, at->key, "failures"}));
   });
 }
 
@@ -107,19 +111,30 @@ bool lower_min_healthy(EditableYamlText& edit, const TopologyGroup& group) {
          edit.set({"groups", group.name, "min_healthy"}, std::to_string(group.members.size() - 1));
 }
 
+RelationChoices list_first_services(const Topology& topology) {
+  RelationChoices choices;
+  for (const TopologyComponent& client : topology.components) {
+    if (client.has_network_role(NetworkRole::client))
+      append(choices, list_places_for(topology, client.name));
+  }
+  return choices;
+}
+
 SuggestedDesignStep suggest_next_step(const Topology& topology) {
   bool has_client = false;
-  bool has_server = false;
+  const std::vector<std::size_t> servers =
+      topology.services.empty() ? find_request_servers(topology) : std::vector<std::size_t>{};
+  bool has_server = !servers.empty() || !topology.services.empty();
   bool can_fail = !topology.scripted_faults.empty();
   for (const TopologyComponent& c : topology.components) {
     has_client = has_client || c.has_network_role(NetworkRole::client);
-    has_server = has_server || (c.is_network_node() && !c.has_network_role(NetworkRole::client));
+    has_server = has_server || c.has_network_role(NetworkRole::storage);
     can_fail = can_fail || (c.source && !c.failure_modes().empty());
   }
   if (!has_client && !has_server) return SuggestedDesignStep::add_client_and_server;
   if (!has_client) return SuggestedDesignStep::add_client;
   if (!has_server) return SuggestedDesignStep::add_server;
-  if (topology.groups.empty()) return SuggestedDesignStep::add_group;
+  if (are_ungrouped_peers(topology, servers)) return SuggestedDesignStep::add_group;
   if (topology.services.empty()) return SuggestedDesignStep::add_service;
   if (!can_fail) return SuggestedDesignStep::add_failures;
   if (find_group_without_spare(topology) != nullptr) return SuggestedDesignStep::add_spare_member;
@@ -144,19 +159,19 @@ bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step,
           "{kind: client}", position_left_or_right_of_diagram(edit, -1.0));
     case SuggestedDesignStep::add_server:
       return add_server(edit) && apply_next_step(edit, SuggestedDesignStep::add_group) &&
-             apply_next_step(edit, SuggestedDesignStep::add_service);
-    case SuggestedDesignStep::add_group:
-      return put_servers_into_groups(edit, topology);
-    case SuggestedDesignStep::add_service:
-      return add_all_groups_to_request_path(edit, topology);
-    case SuggestedDesignStep::add_failures: {
-      std::vector<std::string> names;
-      for (const TopologyComponent& c : topology.components) {
-        if (c.is_network_node() && !c.has_network_role(NetworkRole::client))
-          names.push_back(c.name);
-      }
-      return set_failure_modes(edit, names, kDefaultServerFailures);
+             (list_first_services(parse_topology(edit)).size() > 1 ||
+              apply_next_step(edit, SuggestedDesignStep::add_service));
+    case SuggestedDesignStep::add_group: {
+      const ElementNames servers = names_of(topology, find_request_servers(topology));
+      return !servers.empty() && add_group(edit, name_for_group_of(edit.root(), servers.front()),
+                                           "active_active", servers);
     }
+    case SuggestedDesignStep::add_service: {
+      const RelationChoices choices = list_first_services(topology);
+      return choices.size() == 1 && add_relation(edit, choices.front());
+    }
+    case SuggestedDesignStep::add_failures:
+      return give_catalogue_failures(edit, topology);
     case SuggestedDesignStep::add_spare_member: {
       const LoadResult loaded = load_topology({}, edit.text(), data_files, ComputeHash::no);
       const TopologyGroup* const group =

@@ -1,7 +1,7 @@
 // Suggests the most important thing that a design still lacks, and applies the edit that adds it.
 #pragma once
 
-#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/editing/text/relation_choices.hpp"
 
 namespace nines {
 
@@ -25,6 +25,8 @@ inline bool is_required_before_simulating(SuggestedDesignStep step) {
   return step != SuggestedDesignStep::none && step <= SuggestedDesignStep::add_failures;
 }
 
+/// Returns the ways to give a design its first service. `add_service` fails if there are several.
+RelationChoices list_first_services(const Topology& topology);
 bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step,
                      const ReferencedDataFiles& data_files = {});
 

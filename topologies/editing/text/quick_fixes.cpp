@@ -6,8 +6,11 @@
 
 #include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
+#include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/hosting_edits.hpp"
+#include "topologies/layout/connections.hpp"
 
 namespace nines {
 namespace {
@@ -129,6 +132,22 @@ void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const Yam
   }
 }
 
+/// Adds the removal of a whole group of devices that has no links yet.
+void add_group_removal(FixCandidates& candidates, const Topology& topology, const KeyPath& path) {
+  const std::optional<ComponentOrGroupRef> marked =
+      path.size() == 2 ? find_element(topology, path[1]) : std::nullopt;
+  if (!marked) return;
+  const TopologyGroup* const group = marked->is_group ? &topology.groups[marked->index]
+                                                      : group_containing(topology, marked->index);
+  if (group == nullptr || !is_device_group(topology, *group) ||
+      topology.link_endpoints().contains(group->members.front().index))
+    return;
+  ElementNames names = names_of(topology, group->component_members());
+  names.push_back(group->name);
+  candidates.push_back({QuickFix::Kind::remove_entry, group->name,
+                        [names](EditableYamlText& edit) { return remove_elements(edit, names); }});
+}
+
 bool has_message(const std::vector<Diagnostic>& problems, const Message& message) {
   return std::ranges::find(problems, message, &Diagnostic::message) != problems.end();
 }
@@ -143,8 +162,11 @@ bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadRes
         load_topology(before.source.path(), edit.text(), before.data_files, ComputeHash::no);
     if (has_message(after.errors, problem.message) || has_message(after.warnings, problem.message))
       return false;
-    const auto new_error = std::ranges::find_if(
-        after.errors, [&](const Diagnostic& d) { return !has_message(before.errors, d.message); });
+    const auto new_error = std::ranges::find_if(after.errors, [&](const Diagnostic& d) {
+      // What a removed entry referred to may be left unused, which is the next problem.
+      const bool follows = d.kind == DiagnosticKind::unused_entry && d.kind == problem.kind;
+      return !follows && !has_message(before.errors, d.message);
+    });
     if (new_error == after.errors.end()) return true;
     if (new_error->kind != DiagnosticKind::ineffective_key ||
         !erase_value_and_citation(edit, key_path_at(after.root, new_error->span.begin)))
@@ -179,13 +201,23 @@ std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnosti
   if (hint_only_lists_examples(loaded, problem)) return std::nullopt;
   const KeyPath path = key_path_at(loaded.root, problem.span.begin);
   FixCandidates candidates;
-  if (problem.kind == DiagnosticKind::missing_link || problem.kind == DiagnosticKind::unused_entry)
+  if (problem.kind == DiagnosticKind::missing_link)
     candidates.push_back({QuickFix::Kind::add_links, {}, add_missing_links});
+  if (problem.kind == DiagnosticKind::shared_host && path.size() == 2) {
+    candidates.push_back({QuickFix::Kind::spread_members, path[1], [=](EditableYamlText& edit) {
+                            return spread_over_hosts(edit, {path[1]});
+                          }});
+  }
   if (loaded.topology) add_group_fixes(candidates, *loaded.topology, path, problem);
   if (loaded.partial_topology) add_group_fixes(candidates, *loaded.partial_topology, path, problem);
-  add_fixes_from_hint(candidates, path, problem);
+  if (problem.kind == DiagnosticKind::unused_entry)
+    add_group_removal(candidates, any_topology_of(loaded), path);
+  // The hints about a missing relation only show how to write one. Which one is the user's choice.
+  if (problem.kind != DiagnosticKind::missing_link && problem.kind != DiagnosticKind::unused_entry)
+    add_fixes_from_hint(candidates, path, problem);
   // A warning may describe an intended design, so offer removal only if the entry is unused.
-  if (!problem.is_warning || problem.kind == DiagnosticKind::unused_entry)
+  if (problem.kind == DiagnosticKind::unused_entry ||
+      (!problem.is_warning && problem.kind != DiagnosticKind::missing_link))
     add_removal_fixes(candidates, path, loaded.root, problem);
   const EditableYamlText unchanged(loaded.source.text());
   for (const FixCandidate& candidate : candidates) {

@@ -9,10 +9,11 @@ namespace nines {
 
 struct QuickFix {
   enum class Kind : unsigned char {
-    set_value,      ///< writes a value, e.g. "min_healthy: 3"
-    add_links,      ///< links the components that have no links
-    drop_failover,  ///< turns a failover group with one member into `active_active`
-    remove_entry,   ///< removes a YAML key or list item
+    set_value,       ///< writes a value, e.g. "min_healthy: 3"
+    add_links,       ///< links the components that have no links
+    drop_failover,   ///< turns a failover group with one member into `active_active`
+    remove_entry,    ///< removes a YAML key or list item
+    spread_members,  ///< starts the members of a group on different hosts
   };
   Kind kind = Kind::set_value;
   std::string written_or_removed_text;
@@ -20,7 +21,7 @@ struct QuickFix {
 };
 
 /// Tries candidate edits in turn, reloading the document after each, and returns the first that
-/// works. Returns nullopt if none does, so that the user must fix the problem.
+/// works. Returns nullopt if none does. Never guesses where a part belongs; see `list_answers_to`.
 std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnostic& problem);
 
 }  // namespace nines

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/base/lists.hpp"
+#include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"

@@ -5,10 +5,12 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
+#include "topologies/layout/rows.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
@@ -17,6 +19,46 @@ Topology parse_topology(const EditableYamlText& edit) {
   LoadResult loaded = load_topology({}, edit.text(), {});
   if (loaded.topology) return *std::move(loaded.topology);
   return loaded.partial_topology ? *std::move(loaded.partial_topology) : Topology{};
+}
+
+std::optional<ComponentOrGroupRef> find_element(const Topology& topology, const std::string& name) {
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    if (topology.components[c].name == name) return ComponentOrGroupRef{false, c};
+  }
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    if (topology.groups[g].declared_name() == name) return ComponentOrGroupRef{true, g};
+  }
+  return std::nullopt;
+}
+
+std::vector<std::size_t> components_of(const Topology& topology, const ElementNames& elements) {
+  std::vector<std::size_t> components;
+  for (const std::string& name : elements) {
+    const std::optional<ComponentOrGroupRef> ref = find_element(topology, name);
+    if (!ref) continue;
+    for (const ComponentOrGroupRef member :
+         ref->is_group ? topology.groups[ref->index].members_across_shards() : std::vector{*ref})
+      append(components, topology.leaf_components(member));
+  }
+  return components;
+}
+
+ElementNames names_of(const Topology& topology, const std::vector<std::size_t>& components) {
+  ElementNames names;
+  for (const std::size_t c : components) names.push_back(topology.components[c].name);
+  return names;
+}
+
+const TopologyGroup* group_containing(const Topology& topology, std::size_t component) {
+  const auto group = std::ranges::find_if(topology.groups, [&](const TopologyGroup& candidate) {
+    return contains(candidate.members, ComponentOrGroupRef{false, component});
+  });
+  return group == topology.groups.end() ? nullptr : &*group;
+}
+
+std::string name_for_group_of(const YamlValue& root, const std::string& member) {
+  const std::string stem = name_without_numbering(member);
+  return locate_entry(root, stem) ? unused_name(root, stem + "-group") : stem;
 }
 
 std::string unused_name(const YamlValue& root, const std::string& stem) {

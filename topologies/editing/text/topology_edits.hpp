@@ -17,11 +17,23 @@ namespace nines {
 /// Returns the topology of the current text: incomplete if it has errors, empty if unreadable.
 Topology parse_topology(const EditableYamlText& edit);
 
+using ElementNames = std::vector<std::string>;
+
+/// Finds a component, a domain ("domain:rack-a"), or a group by its name in the file.
+std::optional<ComponentOrGroupRef> find_element(const Topology& topology, const std::string& name);
+/// Returns the named components, and those in the named groups.
+std::vector<std::size_t> components_of(const Topology& topology, const ElementNames& elements);
+ElementNames names_of(const Topology& topology, const std::vector<std::size_t>& components);
+/// Returns the first group that has `component` as a direct member, or null.
+const TopologyGroup* group_containing(const Topology& topology, std::size_t component);
+
 /// Returns the member names of each group, keyed by the group's name in the file.
 std::map<std::string, std::vector<std::string>> members_by_group(const Topology& topology);
 
 /// Returns the first of "stem-1", "stem-2", … that no element uses.
 std::string unused_name(const YamlValue& root, const std::string& stem);
+/// Returns an unused name for a group around `member`: "web" for "web-1", or else "web-group-1".
+std::string name_for_group_of(const YamlValue& root, const std::string& member);
 /// Returns an error message if `name` is invalid or already in use, and "" otherwise.
 Message validation_error_for_new_name(const YamlValue& root, const std::string& name);
 

@@ -119,7 +119,7 @@ def find_problems():
         all_literals.update(literals)
         for use in find_uses(path.relative_to(ROOT).as_posix(), code, literals):
             yield from check_use(use, catalogue)
-    files = [*(ROOT / "topologies/library").glob("*.yaml"), ROOT / "topologies/parts.yaml"]
+    files = [*ROOT.glob("*/library/*.yaml"), ROOT / "topologies/parts.yaml"]
     data = " ".join(" ".join(path.read_text(encoding="utf-8").split()) for path in files)
     for (context, english), entry in catalogue.items():
         is_used = english in all_literals or is_in_data(context, english, data)

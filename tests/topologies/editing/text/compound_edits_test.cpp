@@ -7,6 +7,7 @@
 #include "tests/support/paths.hpp"
 #include "tests/support/test_size.hpp"
 #include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/element_entries.hpp"
 #include "topologies/editing/text/next_step.hpp"
@@ -186,7 +187,7 @@ std::string describe_quick_fix_after(const std::function<bool(EditableYamlText&)
   if (loaded.errors_or_warnings().empty()) return "no problem";
   const std::optional<QuickFix> fix = find_quick_fix(loaded, loaded.errors_or_warnings().front());
   if (!fix) return "no fix: " + diagnostic_messages(loaded);
-  constexpr std::array kKindLabels{"write ", "link", "single ", "take out "};
+  constexpr std::array kKindLabels{"write ", "link", "single ", "take out ", "spread "};
   return kKindLabels.at(static_cast<std::size_t>(fix->kind)) + fix->written_or_removed_text +
          diagnostic_messages(load_yaml(fix->fixed_document_text));
 }

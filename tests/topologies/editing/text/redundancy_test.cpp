@@ -211,7 +211,8 @@ services: {s: {from: users, through: a}}
 )");
   ASSERT_TRUE(connect_replica(edit, "a-2", "a-1") && connect_replica(edit, "a-2", "a-3"));
   EXPECT_EQ(modes_of_first_group(edit), "a-1 asynchronous, a-3 asynchronous");
-  ASSERT_TRUE(edit.erase({"groups"}) && connect_replica(edit, "a-3", "a-1"));
+  ASSERT_TRUE(edit.erase({"groups"}) && edit.erase({"components", "a-2"}) &&
+              connect_replica(edit, "a-3", "a-1"));
   EXPECT_EQ(modes_of_first_group(edit), "a-1 asynchronous");
 }
 

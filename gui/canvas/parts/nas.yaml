@@ -1,0 +1,2 @@
+components:
+  nas: {kind: storage, part: nas, restart: 5min, source: {restart: round}}

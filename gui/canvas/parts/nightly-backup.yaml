@@ -1,0 +1,3 @@
+# What it backs up gets the schedule from topologies/editing/text/default_settings.hpp.
+components:
+  backup: {kind: storage, part: nas}

@@ -1,0 +1,11 @@
+// The grades of a class as a table.
+#pragma once
+
+#include "studies/lesson/submissions.hpp"
+
+namespace nines::report {
+
+/// Returns CSV with a line for each graded step of each submission; "" if there is none.
+std::string grades_csv(const Lesson& lesson, const std::vector<GradedSubmission>& submissions);
+
+}  // namespace nines::report
