@@ -149,12 +149,15 @@ void paint_elided_text(QPainter& painter, const QRectF& box, const QString& labe
   const double growth = text_growth(painter);
   const auto min_pixels =
       static_cast<int>(std::lround(growth * unscaled_font(FontSize::caption).pixelSize()));
-  const bool is_enlarged = growth > 1 && painter.font().pixelSize() < min_pixels;
-  if (is_enlarged) {
+  if (growth > 1 && painter.font().pixelSize() < min_pixels) {
     if (min_pixels > box.height()) return;
+    // A label grows only while it fits, since a smaller one says more than a shortened one.
     QFont font = painter.font();
-    font.setPixelSize(min_pixels);
-    painter.setFont(font);
+    for (int pixels = font.pixelSize() + 1; pixels <= min_pixels; ++pixels) {
+      font.setPixelSize(pixels);
+      if (QFontMetricsF(font).horizontalAdvance(label) > box.width()) break;
+      painter.setFont(font);
+    }
   }
   const QFontMetricsF metrics(painter.font());
   QString elided = label;
@@ -163,7 +166,6 @@ void paint_elided_text(QPainter& painter, const QRectF& box, const QString& labe
     // Elide a name in the middle, because names usually differ at the end.
     elided = metrics.elidedText(label, label.contains(' ') ? Qt::ElideRight : Qt::ElideMiddle,
                                 box.width());
-    if (is_enlarged && elided.size() < 4) return;
     width = metrics.horizontalAdvance(elided);
   }
   const double slack = align == Qt::AlignLeft ? 0.0 : box.width() - width;

@@ -52,7 +52,7 @@ StudiesPage::StudiesPage() {
   auto* const splitter = new QSplitter(Qt::Vertical);
   splitter->addWidget(chart_view_);
   splitter->addWidget(table_);
-  splitter->setSizes({2000, 1000});
+  splitter->setSizes({3000, 1000});
   auto* const content = new QVBoxLayout(content_);
   content->setContentsMargins(0, 0, 0, 0);
   content->addLayout(choices);
@@ -179,7 +179,7 @@ void StudiesPage::update_toolbar() {
   progress_->setVisible(job_.is_running());
   progress_->setRange(0, total);
   progress_->setValue(done);
-  open_button_->setText(tr("Open a study or store…"));
+  open_button_->setText(results_ ? tr("Open…") : tr("Open a study or store…"));
   save_button_->setText(tr("Save as a study…"));
   save_button_->setVisible(is_unsaved_sweep_);
   export_button_->setText(tr("Export…"));

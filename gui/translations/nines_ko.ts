@@ -4532,6 +4532,10 @@
         <translation>이 저장소에는 샤드 %2개 중 %1번만 있습니다.</translation>
     </message>
     <message>
+        <source>Open…</source>
+        <translation>열기…</translation>
+    </message>
+    <message>
         <source>Open a study or store…</source>
         <translation>스터디나 저장소 열기…</translation>
     </message>

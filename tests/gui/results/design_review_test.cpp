@@ -115,11 +115,19 @@ TEST_F(DesignReview, EachSuggestedFixTakesOneClickAndOneUndoStep) {
   w.scene().select({"db-2"});
   w.canvas().remove_selected();
   apply_fix_and_check_undo("Remove failover");
-  drag_from_palette("part:web-servers");  // the new servers are linked automatically
-  EXPECT_EQ(w.scene().component_items().size(), 10U);
-  drag_from_palette("part:kubernetes-deployment");  // rejected, because pods cannot have links
-  EXPECT_EQ(w.scene().component_items().size(), 10U);
-  EXPECT_TRUE(contains_text(w, "Cannot add this to the design"));
+  // A second group of servers could go to several places. The answer also links it.
+  for (const char* kind : {"part:web-servers", "part:kubernetes-deployment"}) {
+    w.canvas().add_palette_entry_to_design(kind);
+    wait_until_idle();
+    for (int clicks = 0; clicks < 3 && !document().validated_topology(); ++clicks) {
+      click(w.next_step_bar().button());
+      if (auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
+        choose_in_menu(*menu, menu->actions().front());
+      wait_until_idle();
+    }
+    expect_no_problems();
+  }
+  EXPECT_EQ(w.scene().component_items().size(), 16U);
 }
 
 TEST_F(DesignReview, DraggingMovesAComponentToAnotherRackOrAddsOneToAGroup) {

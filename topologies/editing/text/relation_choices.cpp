@@ -420,6 +420,12 @@ RelationChoices list_answers_to(const LoadResult& design, const Diagnostic& prob
   if (problem.kind == DiagnosticKind::missing_link) {
     ChoiceList choices(topology);
     choices.add_cables(marked);
+    // Without a switch, what a host is linked to follows from the place of its guests.
+    const auto guest = std::ranges::find_if(unused, [&](std::size_t c) {
+      return marked && contains(topology.components[c].candidate_hosts, *marked);
+    });
+    if (guest != unused.end() && find_device_layers(topology).empty())
+      choices.add_places_for(choices.whole_group({topology.components[*guest].name}));
     return choices.take();
   }
   if (marked) return list_places_for(topology, topology.components[*marked].name);
