@@ -52,7 +52,7 @@ StudiesPage::StudiesPage() {
   auto* const splitter = new QSplitter(Qt::Vertical);
   splitter->addWidget(chart_view_);
   splitter->addWidget(table_);
-  splitter->setSizes({3000, 1000});
+  splitter->setSizes({5000, 1000});
   auto* const content = new QVBoxLayout(content_);
   content->setContentsMargins(0, 0, 0, 0);
   content->addLayout(choices);

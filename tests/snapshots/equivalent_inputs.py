@@ -40,7 +40,8 @@ def with_network(topology: Sections) -> Sections | None:
         return None
     links = "".join(f"\n  zz-to-{i}: {{between: [zz-switch, {name}]}}" for i, name in
                     enumerate(names(topology["components"])))
-    return {**topology, "components": topology["components"].rstrip() + "\n  zz-switch: {kind: switch}\n",
+    switch = "\n  zz-switch: {kind: switch, failures: {}}\n"  # if omitted, its failures would be an assumption
+    return {**topology, "components": topology["components"].rstrip() + switch,
             "links": links + "\n"}
 
 
