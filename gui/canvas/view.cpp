@@ -463,7 +463,7 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   if (moved) save_moved_positions(tr("Move"));
 }
 
-/// Parts that get a relation go back to where they were, until the diagram is drawn anew.
+/// A drop that creates a relation does not move the parts: their old positions are restored.
 bool CanvasView::relate_dragged_parts(QPoint position) {
   const ElementNames dragged = selected_names();
   std::map<ComponentItem*, QPointF> dropped_at;

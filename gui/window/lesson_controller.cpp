@@ -104,7 +104,7 @@ bool LessonController::load_lesson(const QString& path) {
   return true;
 }
 
-/// A homework file holds only answers, so its lesson must be one that this computer has opened.
+/// A homework file contains only answers, so its lesson is looked up on the Lessons page.
 bool LessonController::resume_homework(const QString& path) {
   const std::string file = to_utf8(path);
   for (const QString& lesson_path : workspace_.lessons.lesson_paths()) {

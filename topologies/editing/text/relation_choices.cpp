@@ -389,7 +389,7 @@ RelationChoices list_places_on_link(const Topology& topology, const ElementNames
     choices.push_back(place);
     has_link_alone = has_link_alone || from.size() + to.size() == 2;
   }
-  // A pair stands in front of all of a layer, or nothing would wait for its failover.
+  // Avoid putting a failover pair on one of several parallel links: requests would bypass it.
   if (!has_link_alone && (own.size() == 1 || choices.empty())) {
     choices.push_back({RelationEdit::Kind::between, names_of(topology, {ends[0]}),
                        names_of(topology, {ends[1]}), unit});
