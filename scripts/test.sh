@@ -10,7 +10,7 @@ all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands 
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
   search_steps default_runs_{1..10} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
-  messages release commands_agree large_models coupled_models incidents last_copy patroni)
+  messages release commands_agree large_models coupled_models incidents last_copy patroni followed_fixes)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -156,6 +156,7 @@ long_part() {
     search) optimised -L search -E '_NOT_BUILT|Steps' ;;
     search_steps) optimised -R search.Steps ;;
     commands_agree) optimised -R commands_agree ;;
+    followed_fixes) optimised -R gui.FollowedFixes ;;
     stores) optimised -L survival ;;
     intervals)
       optimised -L long -E '_NOT_BUILT|^mutation|^snapshots|RareEventCoverage|UndersampledCoverage'

@@ -137,6 +137,7 @@ std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlVal
   if (system != nullptr) warn_isolated_members(topology, *system, diagnostics);
   warn_about_identical_fixed_lifetimes(topology, diagnostics);
   warn_about_parts_without_effect(topology, diagnostics);
+  warn_about_unreachable_servers(topology, diagnostics);
   warn_about_host_headroom(topology, diagnostics);
   warn_about_fleet_headroom(topology, diagnostics);
   warn_about_storage_that_fills_up(topology, diagnostics);

@@ -51,6 +51,33 @@ TEST(PartsInUse, ADeviceAtADeadEndOrBesideAPerfectLinkIsReported) {
             "");
 }
 
+TEST(PartsInUse, ADetourAroundADeviceThatIsNeededAnywayIsReported) {
+  const LoadResult loaded = load_topology("detour.yaml", R"(nines: 1
+components:
+  users: {kind: client}
+  web: {kind: node}
+  db: {kind: node}
+  core: {kind: switch}
+  spare: {kind: switch}
+links:
+  a: {between: [users, core]}
+  b: {between: [core, web]}
+  c: {between: [core, db]}
+  d: {between: [spare, web]}
+  e: {between: [spare, db]}
+services: {shop: {from: users, through: [web, db]}}
+)",
+                                          "");
+  EXPECT_EQ(warnings_of(loaded), "switch 'spare' cannot affect any service");
+}
+
+TEST(PartsInUse, AMemberThatNoRequestReachesIsReported) {
+  EXPECT_EQ(warnings_of(load_shop("",
+                                  "  a: {between: [users, web-1]}\n"
+                                  "  b: {between: [web-1, web-2]}\n")),
+            "no request can reach 'web-2', even when all components are up");
+}
+
 /// Tries every state of the other network nodes.
 bool can_decide_availability(const Topology& topology, std::size_t part, std::size_t node_count) {
   const StructureFunction structure(topology, 0);

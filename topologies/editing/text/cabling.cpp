@@ -90,31 +90,14 @@ const ComponentIndices* evident_layer(const Topology& topology, std::size_t serv
   return layers.size() == 1 ? &layers.front() : nullptr;
 }
 
-/// True if a request from one of `from` can reach one of `to` without the devices in `avoided`.
-bool has_network_path(const Topology& topology, Neighbours& neighbours, ComponentIndices from,
-                      const ComponentIndices& to, const ComponentIndices& avoided) {
-  for (std::size_t i = 0; i < from.size(); ++i) {
-    if (contains(to, from[i])) return true;
-    for (const std::size_t next : neighbours[from[i]]) {
-      if (contains(to, next) ||
-          (topology.components[next].forwards_traffic && !contains(avoided, next)))
-        add_unique(from, next);
-    }
-  }
-  return false;
-}
-
 /// Returns each service with each group of devices that its requests cannot avoid, by name.
 std::set<std::pair<std::string, std::string>> find_needed_device_groups(const Topology& topology) {
   std::set<std::pair<std::string, std::string>> needed;
-  Neighbours neighbours = neighbours_by_component(topology);
+  const LinkGraph links(topology);
   for (const TopologyGroup& group : topology.groups) {
-    if (!is_device_group(topology, group) || !neighbours.contains(group.members[0].index)) continue;
+    if (links.is_empty() || !is_device_group(topology, group)) continue;
     const auto needs_group = [&](const TrafficFlow& flow) {
-      const ComponentIndices from = machines_of(topology, flow.from);
-      const ComponentIndices to = machines_of(topology, flow.to);
-      return has_network_path(topology, neighbours, from, to, {}) &&
-             !has_network_path(topology, neighbours, from, to, group.component_members());
+      return links.must_cross(flow, group.component_members());
     };
     for (const TopologyService& service : topology.services) {
       if (std::ranges::any_of(list_request_flows(service), needs_group))
@@ -171,11 +154,6 @@ bool link_pairs_without_switch(EditableYamlText& edit) {
 }
 
 }  // namespace
-
-bool is_carrier_network(const TopologyComponent& component) {
-  return component.kind != nullptr &&
-         (component.kind->schema.name == "internet" || component.kind->schema.name == "wan");
-}
 
 std::vector<ComponentIndices> find_device_layers(const Topology& topology) {
   std::vector<ComponentIndices> layers;

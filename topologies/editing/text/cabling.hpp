@@ -12,8 +12,6 @@ using ComponentIndices = std::vector<std::size_t>;
 std::vector<ComponentIndices> find_device_layers(const Topology& topology);
 /// Returns the machines that send or get traffic, without clients and network devices.
 ComponentIndices find_servers_with_traffic(const Topology& topology);
-/// True for an internet line or a WAN, to which servers are not attached as they are to a switch.
-bool is_carrier_network(const TopologyComponent& component);
 
 /// Adds the links that leave no choice. Without network devices, these join whatever exchanges
 /// traffic. With devices, they attach a server to the only layer that has servers, in its rack or

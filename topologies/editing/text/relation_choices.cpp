@@ -237,8 +237,24 @@ class ChoiceList {
 
   void add_guests_for_host(std::size_t host) {
     ComponentIndices cluster = cluster_of(topology_, host);
-    for (const ElementNames& guests : movable_servers(names_of(topology_, cluster)))
-      add({runs_on, guests, names_of(topology_, cluster)});
+    for (const ElementNames& guests : movable_servers(names_of(topology_, cluster))) {
+      if (!would_empty_a_host(guests)) add({runs_on, guests, names_of(topology_, cluster)});
+    }
+  }
+
+  /// Moving the last guests of a host would only raise the same question about that host.
+  bool would_empty_a_host(const ElementNames& guests) const {
+    const ComponentIndices moved = components_of(topology_, guests);
+    std::set<std::size_t> left;
+    for (const std::size_t c : moved) {
+      const ComponentIndices& hosts = topology_.components[c].candidate_hosts;
+      left.insert(hosts.begin(), hosts.end());
+    }
+    for (std::size_t c = 0; c < topology_.components.size(); ++c) {
+      if (contains(moved, c)) continue;
+      for (const std::size_t host : topology_.components[c].candidate_hosts) left.erase(host);
+    }
+    return !left.empty();
   }
 
   void add_users_of_storage(const ElementNames& storage) {
