@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(nines VERSION 0.3.0 LANGUAGES CXX)
+project(nines VERSION 0.4.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 11)
   message(FATAL_ERROR "GCC ${CMAKE_CXX_COMPILER_VERSION} is too old; nines is tested from GCC 12 on")
@@ -75,7 +75,8 @@ endif()
 if(PROJECT_IS_TOP_LEVEL)
   install(FILES LICENSE RENAME copyright DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT nines)
   if(NINES_PORTABLE)  # scripts/release.sh writes this file
-    install(FILES ${PROJECT_BINARY_DIR}/THIRD-PARTY-LICENSES DESTINATION nines_data COMPONENT python)
+    install(FILES ${PROJECT_BINARY_DIR}/THIRD-PARTY-LICENSES DESTINATION nines/nines_data
+      COMPONENT python)
   endif()
   include(scripts/package.cmake)
 endif()

@@ -29,7 +29,7 @@ if(TARGET nines_python)
   set(CPACK_DEBIAN_PYTHON_PACKAGE_NAME python3-nines)
   set(CPACK_DEBIAN_PYTHON_PACKAGE_DEPENDS "nines (= ${PROJECT_VERSION}), python3, python3-numpy")
   set(CPACK_DEBIAN_PYTHON_DESCRIPTION
-    "The Python module of nines: load, change, simulate and solve a topology, and
-get the results of individual runs as NumPy arrays.")
+    "The Python package of nines: simulate, solve, compare and plan topologies, and
+run studies from data frames.")
 endif()
 include(CPack)

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Builds a release into build/dist, with checksums: ./scripts/release.sh [portable|debian]
+# Builds a release into build/dist, with checksums: ./scripts/release.sh [portable|wheel|debian]
 #   portable  two archives, without and with the GUI, and the wheel, for any x86-64 Linux;
 #             needs micromamba, mamba or conda
+#   wheel     only the wheel
 #   debian    packages for the Debian release of this machine
-# Without an argument it builds both. NINES_WHEEL_PYTHON sets the wheel's Python version.
+# Without an argument it builds all. NINES_WHEEL_PYTHON sets the wheel's Python version.
 # shellcheck source=scripts/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 version=$(sed -nE 's/^project\(nines VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)
@@ -29,7 +30,7 @@ in_toolchain() {
 
 make_wheel() {
   in_toolchain "building the wheel" pip wheel . -v --no-deps --no-build-isolation -w "$staging" \
-    -C build-dir="$portable" -C cmake.define.NINES_PORTABLE=ON -C cmake.define.NINES_MPI=ON \
+    -C build-dir="$portable" -C cmake.define.NINES_PORTABLE=ON \
     -C cmake.define.NINES_GUI=ON -C cmake.define.NINES_WERROR=ON \
     -C cmake.define.Iconv_IS_BUILT_IN=OFF # the toolchain's iconv.h hides that of glibc
   in_toolchain "adding libraries to the wheel" LD_LIBRARY_PATH="$toolchain/lib" \
@@ -62,13 +63,11 @@ make_archives() {
   pack "$gui_root"
 }
 
-make_portable() {
+prepare_portable() {
   install_toolchain
   mkdir -p "$portable"
   "$toolchain/bin/python" scripts/third_party_licences.py |
     tee "$portable/THIRD-PARTY-LICENSES" >"$dist/THIRD-PARTY-LICENSES"
-  make_wheel
-  make_archives
 }
 
 make_debian() {
@@ -80,10 +79,11 @@ make_debian() {
 
 mkdir -p "$dist"
 case "$*" in
-  portable) make_portable ;;
+  portable) prepare_portable; make_wheel; make_archives ;;
+  wheel) prepare_portable; make_wheel ;;
   debian) make_debian ;;
-  "") make_portable; make_debian ;;
-  *) echo "usage: scripts/release.sh [portable|debian]" >&2; exit 2 ;;
+  "") prepare_portable; make_wheel; make_archives; make_debian ;;
+  *) echo "usage: scripts/release.sh [portable|wheel|debian]" >&2; exit 2 ;;
 esac
 cd "$dist"
 sha256sum -- *nines*"$version"* | tee SHA256SUMS

@@ -10,7 +10,8 @@ all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands 
   rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
   lasting_states_1 lasting_states_2 lasting_combinations regression_check real_servers search
   search_steps default_runs_{1..10} ubsan_engine ubsan_studies ubsan_gui threads fuzz mutations gcc
-  messages release commands_agree large_models coupled_models incidents last_copy patroni followed_fixes)
+  messages release commands_agree large_models coupled_models incidents last_copy patroni
+  followed_fixes python wheel)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -176,11 +177,18 @@ long_part() {
     real_servers)
       need servers
       build run nines
-      suite build/run -L servers -E '^(release|real_patroni)$' ;;
+      suite build/run -L servers -E '^(release|real_patroni|sobol)$' ;;
     patroni)
       need servers
       build run nines
       suite build/run -R real_patroni ;;
+    python)
+      need servers
+      build run nines_python
+      suite build/run -R '^(python_module|sobol)$' ;;
+    wheel)
+      scripts/release.sh wheel
+      one tests/manual/sobol_test.py build/run "$(find build/dist -name '*.whl' | sort -V | tail -n 1)" ;;
     release)
       need servers
       build run nines

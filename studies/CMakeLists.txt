@@ -45,19 +45,6 @@ if(NOT NINES_PORTABLE)  # C++ objects cannot pass between two copies of the runt
     ${CMAKE_CURRENT_BINARY_DIR}/ninesConfigVersion.cmake DESTINATION ${config} COMPONENT nines)
 endif()
 
-# `import nines`, for the Python that is installed with pybind11.
-if(pybind11_FOUND)
-  pybind11_add_module(nines_python MODULE NO_EXTRAS python/module.cpp)
-  set_target_properties(nines_python PROPERTIES OUTPUT_NAME nines UNITY_BUILD OFF
-    LIBRARY_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/python)
-  target_link_libraries(nines_python PRIVATE nines_report nines_cold)
-  install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER} COMPONENT python)
-  if(SKBUILD)  # a wheel has no share folder; see topologies/document/library.cpp
-    install(DIRECTORY ../topologies/library DESTINATION nines_data/topologies COMPONENT python)
-    install(DIRECTORY library DESTINATION nines_data/studies COMPONENT python)
-  endif()
-endif()
-
 file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
 add_library(nines_lesson STATIC ${sources})
 target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_cold)
@@ -88,6 +75,29 @@ target_link_libraries(nines PRIVATE nines_cli nines_cold)
 install(TARGETS nines COMPONENT nines)
 install(DIRECTORY library lessons DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
 install(FILES study.schema.json DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
+
+# `import nines`, for the Python that is installed with pybind11. It runs the program for some calls.
+if(pybind11_FOUND)
+  set(package ${CMAKE_CURRENT_BINARY_DIR}/python/nines)
+  pybind11_add_module(nines_python MODULE NO_EXTRAS python/module.cpp)
+  set_target_properties(nines_python PROPERTIES OUTPUT_NAME _core UNITY_BUILD OFF
+    LIBRARY_OUTPUT_DIRECTORY ${package})
+  target_link_libraries(nines_python PRIVATE nines_report nines_cold)
+  add_dependencies(nines_python nines)
+  file(GLOB python_files CONFIGURE_DEPENDS python/nines/*.py python/nines/*.pyi python/nines/*.typed)
+  foreach(file ${python_files})
+    cmake_path(GET file FILENAME name)
+    configure_file(${file} ${package}/${name} COPYONLY)
+  endforeach()
+  file(CREATE_LINK ../../nines ${package}/nines SYMBOLIC)
+  install(TARGETS nines_python DESTINATION ${NINES_PYTHON_FOLDER}/nines COMPONENT python)
+  install(FILES ${python_files} DESTINATION ${NINES_PYTHON_FOLDER}/nines COMPONENT python)
+  if(SKBUILD)  # a wheel has no bin or share folder; see topologies/document/library.cpp
+    install(TARGETS nines DESTINATION nines COMPONENT python)
+    install(DIRECTORY ../topologies/library DESTINATION nines/nines_data/topologies COMPONENT python)
+    install(DIRECTORY library lessons DESTINATION nines/nines_data/studies COMPONENT python)
+  endif()
+endif()
 
 # What the program says of itself, where shells and man look for it.
 set(generated_files)

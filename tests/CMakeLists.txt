@@ -192,6 +192,8 @@ nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/stud
   LIBRARIES nines_studies external::sqlite)
 nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
   SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
+script_test(design_table studies/study/design_table_test.py $<TARGET_FILE:nines>)
+set_tests_properties(design_table PROPERTIES LABELS survival)
 foreach(suite Plan Outputs Steps Optimum Review)
   script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
@@ -248,6 +250,8 @@ if(TARGET nines_python)
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
   script_test(python_module manual/python_module_test.py ${PROJECT_BINARY_DIR})
   set_tests_properties(notebooks python_module PROPERTIES LABELS install COST 50)
+  script_test(sobol manual/sobol_test.py ${PROJECT_BINARY_DIR})
+  set_tests_properties(sobol PROPERTIES LABELS servers)
   add_dependencies(quick_tests nines_python)
 endif()
 

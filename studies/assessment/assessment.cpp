@@ -182,7 +182,8 @@ const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment) 
 }
 
 std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
-  std::vector<NamedEstimate> rows = flatten_estimates(assessment);
+  std::vector<NamedEstimate> rows =
+      assessment.exact_figures.empty() ? flatten_estimates(assessment) : assessment.exact_figures;
   for (const ObjectiveEstimate& o : assessment.objectives) {
     const double shown = is_shown(o) && !is_failing_status(objective_status(o)) ? 1.0 : 0.0;
     rows.push_back({"", "shown:" + key_with_subject(o), {shown, shown, shown}});

@@ -24,6 +24,8 @@ struct Assessment : Estimates {
   AssumptionEffects assumption_effects = {};
   std::vector<Fill> fill = {};
   std::vector<RuleVerdict> rules = {};
+  /// Of a design that was solved. `services` then holds only their downtime and outages.
+  std::vector<NamedEstimate> exact_figures = {};
 };
 
 /// The first plain runs of a design, as written and with typical values.

@@ -9,6 +9,7 @@
 #include "engine/base/text.hpp"
 #include "studies/cli/history.hpp"
 #include "studies/cli/options.hpp"
+#include "studies/estimate/named_estimates.hpp"
 #include "studies/fit/format.hpp"
 #include "studies/fit/table.hpp"
 #include "studies/report/charts/survival_plot.hpp"
@@ -130,6 +131,19 @@ std::string format_fits(const std::string& title, std::string_view yaml_key,
                                   uncensored_sum_s / static_cast<double>(uncensored_count), style);
 }
 
+Json fits_json(const std::vector<DistributionFit>& fits) {
+  Json list = Json::array();
+  for (const DistributionFit& fit : fits) {
+    Json entry = {{"family", fit.family},
+                  {"expression", fit.yaml_expression},
+                  {"mean_s", to_row(fit.mean_s).to_json()},
+                  {"aic", fit.aic}};
+    if (fit.shape) entry[fit.shape_parameter_name] = to_row(*fit.shape).to_json();
+    list.push_back(std::move(entry));
+  }
+  return list;
+}
+
 /// Fits each group of observations, and collects the text to print and the curves to plot. A group
 /// with fewer than two uncensored times gets no fit.
 class FitCollector {
@@ -148,6 +162,7 @@ class FitCollector {
           "are needed",
           uncensored_count, lifetimes.size());
       if (first_error_.empty()) first_error_ = prefix + reason;
+      json.push_back({{"group", group}, {"key", std::string(yaml_key)}, {"problem", reason}});
       formatted_fits += fmt::format("\n  {}   {}\n", style_.bold(prefix + title), reason);
       return;
     }
@@ -155,6 +170,10 @@ class FitCollector {
     const FitRecommendation recommendation = recommend_fit(fits, default_family, lifetimes);
     formatted_fits +=
         format_fits(prefix + title, yaml_key, lifetimes, fits, recommendation, style_);
+    json.push_back({{"group", group},
+                    {"key", std::string(yaml_key)},
+                    {"recommended", recommendation.fit->yaml_expression},
+                    {"distributions", fits_json(fits)}});
     has_fit_ = true;
     // Repair times are plotted only if no time to failure has been plotted.
     if (yaml_key == kTimeToRepairKey && has_lifetime_curve_) return;
@@ -168,6 +187,7 @@ class FitCollector {
   }
 
   std::string formatted_fits;
+  Json json = Json::array();
   std::vector<report::FittedSurvivalCurve> curves;
 
  private:
@@ -197,7 +217,7 @@ void fit_records(const FitOptions& options, std::string first_text, double confi
   }
   HistoryOptions history = options.history;
   history.observation.until = table.observation_end_date;
-  print_history_fit(history, std::move(first_text), confidence);
+  print_history_fit(history, std::move(first_text), confidence, options.output);
 }
 
 int execute_fit(const FitOptions& options) {
@@ -220,7 +240,8 @@ int execute_fit(const FitOptions& options) {
     report::print_stderr("hint: if this is monitoring data, {}\n", history::kIncidentCsvHint);
   }
   if (table.groups.empty()) return kBadInput;
-  const report::AnsiStyle style(options.output);
+  const report::AnsiStyle style(
+      {.color = options.output.json ? report::ColorChoice::never : options.output.color});
   FitCollector collector(confidence, style);
   for (const LifetimeGroup& group : table.groups) {
     collector.add_group(group.name, "time to failure", "time_to_failure", "weibull",
@@ -236,7 +257,7 @@ int execute_fit(const FitOptions& options) {
   std::string header = fmt::format("{}   {}\n", path, table.column_usage_summary);
   if (!table.unused_columns.empty())
     header += fmt::format("  unused columns: {}\n", fmt::join(table.unused_columns, ", "));
-  report::write_output("-", header + collector.formatted_fits);
+  print_fit(options.output, header + collector.formatted_fits, {{"fits", collector.json}});
   return kSuccess;
 }
 
@@ -286,6 +307,7 @@ void add_fit_command(Command& program) {
   command.add_option("--svg", options->svg_path,
                      "Write a plot of the survival curves to this SVG file");
   add_history_fit_options(command, options->history);
+  command.add_flag("--json", options->output.json, "Print the result as JSON");
   add_color_option(command, options->output);
   command.set_action([options] { return execute_fit(*options); });
 }

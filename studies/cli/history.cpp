@@ -13,6 +13,7 @@
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines::cli {
 namespace {
@@ -172,7 +173,15 @@ bool asks_for_history_fit(const HistoryOptions& options) {
               .empty();
 }
 
-void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence) {
+void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures) {
+  Json json = {{"schema_version", 1}, {"command", "fit"}, {"version", version()}};
+  append(json.members(), figures.members());
+  json["text"] = text;
+  report::write_output("-", output.json ? json.dump(2) + "\n" : text);
+}
+
+void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence,
+                       const report::OutputOptions& output) {
   report::check_output_path(options.outages_path, options.files);
   const history::OutageHistory seen =
       history::find_outages(read_all_records(options, std::move(first_text)), options.observation);
@@ -189,7 +198,12 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
                   history::format_utc(seen.period.begin_s), history::format_utc(seen.period.end_s),
                   record_notes_text(seen.notes), limit_of_records(seen),
                   observed_outages_text(seen), keys.front().evidence, indented_yaml(mode));
+  Json figures = {{"components", seen.component_count}};
+  for (const history::MeasuredKey& measured : keys)
+    figures["failure_mode"][measured.key] = measured.value;
   if (const auto common = history::measure_common_cause(seen, confidence); !common.empty()) {
+    for (const history::MeasuredKey& measured : common)
+      figures["common_cause"][measured.key] = measured.value;
     text += is_of_pods
                 ? "\nRestarted with their node, not counted above. Pods show only their last "
                   "restart, so give each node at least:\n"
@@ -207,7 +221,7 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
   warn_of_burst(seen);
   if (!options.outages_path.empty())
     report::write_output(options.outages_path, observed_outages_csv(seen));
-  if (options.outages_path != "-") report::write_output("-", text + "\n");
+  if (options.outages_path != "-") print_fit(output, text + "\n", figures);
 }
 
 void add_backtest_options(Command& command, HistoryOptions& options) {

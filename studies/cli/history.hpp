@@ -1,6 +1,7 @@
 // The parts of `nines fit` and `nines run` that read operating records.
 #pragma once
 
+#include "engine/base/json.hpp"
 #include "studies/cli/command.hpp"
 #include "studies/fit/history/outages.hpp"
 #include "studies/run/backtest.hpp"
@@ -22,7 +23,10 @@ void add_history_fit_options(Command& command, HistoryOptions& options);
 /// True if there are several files, or one of the options above is given.
 bool asks_for_history_fit(const HistoryOptions& options);
 /// `first_text` is the content of the first file, which may have come from a pipe.
-void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence);
+void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence,
+                       const report::OutputOptions& output);
+/// Prints `text` or, with `--json`, the members of `figures` and the text, which has the caveats.
+void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures);
 
 void add_backtest_options(Command& command, HistoryOptions& options);
 /// Returns the observed figures, and prints to standard error what was joined or left out.

@@ -70,7 +70,8 @@ void check_outputs_differ(const PlanCommandOptions& options) {
 void check_report_path(const PlanCommandOptions& options, const LoadedStudy& loaded) {
   namespace fs = std::filesystem;
   const StudySourceTexts& texts = loaded.texts;
-  std::vector<std::string> inputs{texts.study_path, texts.topology_path, texts.catalogue_path};
+  std::vector<std::string> inputs{texts.study_path, texts.topology_path, texts.catalogue_path,
+                                  texts.table_path};
   for (const auto& [name, content] : texts.data_files.contents) {
     inputs.push_back((fs::path(texts.data_files.directory) / name).string());
   }
@@ -256,9 +257,10 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   std::optional<LoadedStudy> loaded = load_or_search_printing_errors(options);
   if (!loaded || !loaded->study) return kBadInput;
   if (!options.design_path.empty()) {
-    report::check_output_path(options.design_path,
-                              {loaded->texts.study_path, loaded->texts.topology_path,
-                               loaded->texts.catalogue_path, options.store_path});
+    report::check_output_path(
+        options.design_path,
+        {loaded->texts.study_path, loaded->texts.topology_path, loaded->texts.catalogue_path,
+         loaded->texts.table_path, options.store_path});
   }
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <cstdlib>
 
 #include <unistd.h>
 
@@ -12,9 +13,18 @@
 #include "studies/report/format/text.hpp"
 
 namespace nines::cli {
+namespace {
+
+bool is_progress_wanted(const report::OutputOptions& output) {
+  const char* const variable = std::getenv("NINES_PROGRESS");
+  const std::string_view choice = variable != nullptr ? variable : "";
+  return choice == "always" || (choice != "never" && !output.quiet && isatty(STDERR_FILENO) != 0);
+}
+
+}  // namespace
 
 StatusLine::StatusLine(const report::OutputOptions& output)
-    : is_enabled_(!output.quiet && isatty(STDERR_FILENO) != 0),
+    : is_enabled_(is_progress_wanted(output)),
       style_(report::wants_color(output.color, STDERR_FILENO)) {}
 
 void StatusLine::show(const Campaign& campaign, const Progress& progress) {

@@ -13,7 +13,8 @@ namespace nines::cli {
 /// A line on standard error that shows the current activity and is redrawn in place.
 class StatusLine {
  public:
-  /// The line is shown only if standard error is a terminal and `output.quiet` is false.
+  /// The line is shown if standard error is a terminal and `output.quiet` is false, unless the
+  /// variable NINES_PROGRESS says "always" or "never".
   explicit StatusLine(const report::OutputOptions& output);
   ~StatusLine() { clear(); }
   StatusLine(const StatusLine&) = delete;

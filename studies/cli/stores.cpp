@@ -127,7 +127,8 @@ int execute_status(const StoreCommandOptions& options) {
 /// Returns the paths that an export must not overwrite: the store and the files of its study.
 std::vector<std::string> store_and_study_paths(const Store& store) {
   const StudySourceTexts texts = store.study_source_texts();
-  return {store.path(), texts.study_path, texts.topology_path, texts.catalogue_path};
+  return {store.path(), texts.study_path, texts.topology_path, texts.catalogue_path,
+          texts.table_path};
 }
 
 int execute_export(const StoreCommandOptions& options) {

@@ -180,6 +180,10 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
 StudyWithStore open_store_for_revised_study(const StudyOptions& options, const std::string& path,
                                             LoadedStudy loaded) {
   Store store = Store::open(path, Store::Access::write);
+  if (!store.study_source_texts().skips_minimum_work) {
+    loaded.texts.skips_minimum_work = false;
+    loaded = load_study(std::move(loaded.texts));
+  }
   StatusLine status(options.output);
   const StudyUpdateResult change = update_stored_study(
       store, loaded, make_reproducibility_check_options(options.threads, status));

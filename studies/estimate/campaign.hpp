@@ -69,8 +69,11 @@ struct Campaign {
   /// Blocks of runs of rare-event sampling; 0: as many as needed.
   std::uint64_t rare_event_blocks = 0;
   /// Tunes the branches for half as long, and tries every rare cause in fewer runs. For the many
-  /// variants of a review.
+  /// variants of a review, and the designs of a study with a coarse precision.
   bool has_brief_rare_event_sampling = false;
+  /// Stops as soon as `precision` is reached and every rare cause is covered. A single design
+  /// otherwise gets a minimum of work, which costs little and sharpens its other figures.
+  bool skips_minimum_work = false;
   double confidence = 0.95;
   /// Set by a plan: the share of runs that must meet an RTO or RPO, also with typical values.
   double required_share_for_recovery = 0.0;

@@ -297,13 +297,16 @@ ExactSolution solve_exact(const System& system, const ExactSolverOptions& reques
   return std::move(*unlumped_solution);
 }
 
+bool is_time_homogeneous(const System& system) {
+  return !system.has_scripted_faults_growth_or_one_offs &&
+         std::ranges::none_of(system.model->distributions, &Distribution::depends_on_start_time);
+}
+
 std::optional<ExactSolution> solve_if_quick(const Topology& topology, const System& system,
                                             std::optional<double> horizon_s) {
   constexpr std::size_t kMaxComponents = 40;
   constexpr std::size_t kMaxStates = 2'000;
-  if (system.components.size() > kMaxComponents || system.has_scripted_faults_growth_or_one_offs ||
-      std::ranges::any_of(system.model->distributions,
-                          [](const DistributionPtr& d) { return d->depends_on_start_time(); }))
+  if (system.components.size() > kMaxComponents || !is_time_homogeneous(system))
     return std::nullopt;
   ExactSolverOptions request;
   request.horizon_s = horizon_s;

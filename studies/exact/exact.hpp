@@ -117,6 +117,10 @@ struct ExactSolution {
 /// known.
 ExactSolution solve_exact(const System& system, const ExactSolverOptions& request);
 
+/// False if the system depends on the calendar or on the time since the start: it has no steady
+/// state.
+bool is_time_homogeneous(const System& system);
+
 /// Solves `system` if it is Markovian, and so small that this takes no noticeable time.
 std::optional<ExactSolution> solve_if_quick(const Topology& topology, const System& system,
                                             std::optional<double> horizon_s);

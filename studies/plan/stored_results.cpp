@@ -38,7 +38,7 @@ std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& desig
       result.add_block(block);
     });
   }
-  if (result.summary().runs == 0) return {};
+  if (!result.has_figures()) return {};
   return rows_to_store(designs, result);
 }
 

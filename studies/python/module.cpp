@@ -1,5 +1,5 @@
-// The Python module: load, change, simulate and solve a topology, with results as NumPy arrays. The
-// numbers are identical to those of the command line.
+// The compiled core of the Python package: load, change, simulate and solve a topology. The numbers
+// are identical to those of the command line. nines/__init__.py describes the package.
 #include <algorithm>
 #include <atomic>
 #include <future>
@@ -9,14 +9,20 @@
 #include <pybind11/numpy.h>
 #include <pybind11/pybind11.h>
 #include <pybind11/stl.h>
+#include <pybind11/stl/filesystem.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/exact/exact.hpp"
+#include "studies/report/format/markup.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/factor.hpp"
-#include "topologies/compiling/symmetry.hpp"
+#include "studies/study/solved_design.hpp"
+#include "studies/version/version.hpp"
+#include "topologies/editing/text/document_edit.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structural_analysis.hpp"
@@ -26,33 +32,46 @@ namespace py = pybind11;
 namespace nines::python {
 namespace {
 
-/// Runs `work` in another thread while this one watches for Ctrl-C.
+/// Runs `work` in another thread while this one watches for Ctrl-C and shows `describe_progress()`.
+/// After Ctrl-C, raises `nines.Interrupted` with what `work` returned, if it has a Python type.
 template <class Work>
-auto run_interruptibly(const Work& work) {
+auto run_interruptibly(const Work& work, const std::function<std::string()>& describe_progress) {
+  const py::module_ support = py::module_::import("nines._progress");
+  const py::object status = support.attr("StatusLine")();
   std::atomic<bool> interrupted = false;
-  const py::gil_scoped_release release_gil;
   auto result = std::async(std::launch::async, [&] { return work(interrupted); });
-  bool signal_received = false;
-  while (result.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready) {
-    const py::gil_scoped_acquire acquire_gil;
-    if (!signal_received && PyErr_CheckSignals() != 0) signal_received = interrupted = true;
-  }
-  if (!signal_received) return result.get();
+  const auto has_ended = [&] {
+    const py::gil_scoped_release release_gil;
+    return result.wait_for(std::chrono::milliseconds(50)) == std::future_status::ready;
+  };
   try {
-    result.get();
-  } catch (const Interrupted&) {  // expected after Ctrl-C
+    while (!has_ended()) {
+      if (PyErr_CheckSignals() != 0) throw py::error_already_set();
+      status.attr("show")(describe_progress());
+    }
+  } catch (const py::error_already_set& error) {
+    interrupted = true;
+    while (!has_ended()) {
+    }
+    status.attr("clear")();
+    if constexpr (requires { result.get().runs; }) {
+      if (error.matches(PyExc_KeyboardInterrupt)) support.attr("raise_interrupted")(result.get());
+    }
+    throw;
   }
-  const py::gil_scoped_acquire acquire_gil;
-  throw py::error_already_set();
+  status.attr("clear")();
+  return result.get();
 }
 
-double to_seconds(const py::object& time, const char* name) {
-  if (!py::isinstance<py::str>(time)) return time.cast<double>();
-  const auto text = time.cast<std::string>();
-  const ParseResult<double> parsed = parse_quantity(text, Dimension::duration);
+/// Reads a plain number in SI units, or a text with a unit.
+double to_si_value(const py::object& value, Dimension dimension, const char* name) {
+  if (!py::isinstance<py::str>(value)) return value.cast<double>();
+  const auto text = value.cast<std::string>();
+  const ParseResult<double> parsed = parse_quantity(text, dimension);
   if (parsed.value) return *parsed.value;
   throw std::invalid_argument(
-      fmt::format("{} is \"{}\"; expected seconds, or a duration such as \"1y\"", name, text));
+      fmt::format("{} is \"{}\"; expected a number in SI units, or {} such as \"{}\"", name, text,
+                  describe_dimension(dimension), example_values(dimension).front()));
 }
 
 /// Converts a Python value to the equivalent YAML value.
@@ -68,10 +87,29 @@ YamlValue to_yaml(const py::handle& value) {
     for (const py::handle& item : value) node.items.push_back(to_yaml(item));
   } else if (!value.is_none()) {
     node.kind = YamlValue::Kind::scalar;
-    node.text = py::isinstance<py::bool_>(value) ? (value.cast<bool>() ? "true" : "false")
-                                                 : std::string(py::str(value));
+    const bool is_text = py::isinstance<py::str>(value);
+    node.text = py::str(value);
+    if (!is_text && (node.text == "True" || node.text == "False"))
+      node.text = node.text == "True" ? "true" : "false";
+    if (!is_text && node.text.ends_with(".0")) node.text.resize(node.text.size() - 2);
   }
   return node;
+}
+
+/// Gives the plain numbers in `value`, which is at `path` in `root`, the SI unit of their keys.
+void add_si_units(const py::handle& value, const KeyPath& path, YamlValue& root) {
+  for (const auto& [key, inner] :
+       py::isinstance<py::dict>(value) ? value.cast<py::dict>() : py::dict()) {
+    KeyPath inner_path = path;
+    inner_path.push_back(py::str(key));
+    add_si_units(inner, inner_path, root);
+  }
+  if (PyNumber_Check(value.ptr()) == 0) return;
+  const std::string number = to_yaml(value).text;
+  for (const DocumentPath& found : find_document_paths(root, join(path, ".")).paths) {
+    const std::string text = with_unit(number, kSiUnit, found.parameter);
+    if (text != number) apply_changes({{found.keys, {YamlValue::Kind::scalar, text}, {}}}, root);
+  }
 }
 
 struct PyResults {
@@ -103,6 +141,58 @@ struct PyResults {
       table[py::str(column)] = example.is_string() ? py::object(cells) : py::array(cells);
     }
     return table;
+  }
+
+  std::string html() const {
+    std::string rows;
+    for (const auto& [subject, measure, e] : estimates) {
+      if (measure.find(':') != std::string::npos && !measure.starts_with(kSamplingWarningKey))
+        continue;
+      rows += fmt::format(
+          "<tr><td>{}</td><td>{}</td><td>{:.8g}</td><td>{:.8g}</td><td>{:.8g}</td></tr>",
+          report::escape_html(subject), report::escape_html(measure), e.value, e.low, e.high);
+    }
+    return fmt::format(
+        "<p>{}</p><table><tr><th>subject</th><th>measure</th><th>value</th><th>low</th><th>high</"
+        "th></tr>{}</table>",
+        report::escape_html(summary()), rows);
+  }
+  std::string summary() const {
+    std::string text = fmt::format("{} runs", runs);
+    for (const auto& [objective, verdict] : verdicts)
+      text += fmt::format("; {}: {}", objective, verdict);
+    return assumed.empty() ? text : text + "; assumed: " + assumed;
+  }
+
+  py::tuple pickled() const {
+    py::list rows;
+    for (const auto& [subject, measure, e] : estimates)
+      rows.append(py::make_tuple(subject, measure, e.value, e.low, e.high));
+    py::list outcomes;
+    for (const ServiceRunTotals& o : per_run_outcomes)
+      outcomes.append(py::make_tuple(o.run_index, o.service_index, o.downtime_s, o.outage_count,
+                                     o.longest_outage_s, o.failed_requests));
+    return py::make_tuple(runs, rows, service_names, outcomes, verdicts, assumed);
+  }
+  static PyResults unpickled(const py::tuple& state) {
+    const auto read = [](const py::handle& tuple, auto&... fields) {
+      std::tie(fields...) = tuple.cast<std::tuple<std::remove_reference_t<decltype(fields)>...>>();
+    };
+    PyResults results;
+    py::list rows;
+    py::list outcomes;
+    read(state, results.runs, rows, results.service_names, outcomes, results.verdicts,
+         results.assumed);
+    for (const py::handle& row : rows) {
+      auto& [subject, measure, e] = results.estimates.emplace_back();
+      read(row, subject, measure, e.value, e.low, e.high);
+    }
+    for (const py::handle& row : outcomes) {
+      ServiceRunTotals& o = results.per_run_outcomes.emplace_back();
+      read(row, o.run_index, o.service_index, o.downtime_s, o.outage_count, o.longest_outage_s,
+           o.failed_requests);
+    }
+    return results;
   }
 
   /// Returns the outcomes of a service as a dict of arrays, with one entry per run, in run order.
@@ -137,7 +227,9 @@ struct PyResults {
 
 class PyTopology {
  public:
-  explicit PyTopology(LoadResult loaded) : loaded_(std::move(loaded)) {
+  /// `changed_text` is the document, if it is no longer the text that was read.
+  explicit PyTopology(LoadResult loaded, std::string changed_text = {})
+      : loaded_(std::move(loaded)), changed_text_(std::move(changed_text)) {
     if (!loaded_.topology)
       throw std::invalid_argument(format_diagnostics(loaded_.errors_or_warnings(), loaded_.source));
   }
@@ -145,6 +237,40 @@ class PyTopology {
   const LazilyCompiledTopology& topology() const { return *loaded_.topology; }
   std::string warnings() const {
     return format_diagnostics(loaded_.errors_or_warnings(), loaded_.source);
+  }
+
+  const std::string& text() const {
+    return changed_text_.empty() ? loaded_.source.text() : changed_text_;
+  }
+  py::dict data_files() const {
+    py::dict files;
+    for (const auto& [name, content] : loaded_.data_files.contents)
+      files[py::str(name)] = py::bytes(*content);
+    return files;
+  }
+  std::vector<std::string> service_names() const {
+    std::vector<std::string> names;
+    for (const TopologyService& service : topology().services) names.push_back(service.name);
+    return names;
+  }
+  std::string summary() const {
+    return fmt::format("{}: {}; services: {}",
+                       topology().title.empty() ? topology().name : topology().title,
+                       report::format_count(topology().components.size(), "component"),
+                       join(service_names(), ", "));
+  }
+
+  /// Includes the data files, since the process that unpickles it may be on another machine.
+  py::tuple pickled() const {
+    return py::make_tuple(loaded_.source.path(), text(), loaded_.data_files.directory,
+                          data_files());
+  }
+  static PyTopology unpickled(const py::tuple& state) {
+    ReferencedDataFiles files(state[2].cast<std::string>());
+    for (auto& [name, content] : state[3].cast<std::map<std::string, std::string>>())
+      files.contents[name] = std::make_shared<const std::string>(std::move(content));
+    return PyTopology(load_topology(state[0].cast<std::string>(), state[1].cast<std::string>(),
+                                    std::move(files)));
   }
 
   PyTopology with_changes(const py::dict& values) const {
@@ -155,21 +281,41 @@ class PyTopology {
       if (paths.empty()) {
         throw Error<std::invalid_argument>(error.message, error.hint.text);
       }
-      for (const DocumentPath& path : paths) apply_changes({{path.keys, to_yaml(value), {}}}, root);
+      for (const DocumentPath& path : paths) {
+        apply_changes({{path.keys, to_yaml(value), {}}}, root);
+        add_si_units(value, path.keys, root);
+      }
     }
-    return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.data_files));
+    std::string text = join(root.entries, "", [](const MapEntry& entry) {
+      return fmt::format(
+          "{}: {}\n", entry.key.text,
+          entry.value.kind == YamlValue::Kind::null ? "" : to_flow_yaml(entry.value));
+    });
+    return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.data_files),
+                      std::move(text));
   }
 
   /// `Fixed` says how a given number of runs is simulated.
   template <Sampling Fixed>
   PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
-                double confidence, unsigned threads, bool steady_state, bool outcomes) const {
+                const py::object& confidence, unsigned threads, bool steady_state, bool outcomes,
+                const py::object& precision, const std::string& precision_of) const {
     Campaign campaign = default_campaign(topology());
     campaign.sampling = runs ? (outcomes ? Sampling::fixed_run_count : Fixed) : Sampling::as_needed;
     campaign.runs = runs.value_or(campaign.runs);
-    campaign.horizon_s = to_seconds(horizon, "horizon");
+    if (!precision.is_none()) {
+      campaign.precision = to_si_value(precision, Dimension::fraction, "precision");
+      campaign.precision_measure = resolve_measure_key(precision_of);
+      if (!(*campaign.precision > 0 && *campaign.precision < 1))
+        throw std::invalid_argument("precision must be between 0 and 1, such as 0.05 for ±5 %");
+      if (campaign.precision_measure.empty())
+        throw std::invalid_argument(fmt::format("there is no measure '{}'", precision_of));
+      if (!runs) campaign.sampling = Sampling::with_rare_events;
+      campaign.runs = runs.value_or(kMaxRuns);
+    }
+    campaign.horizon_s = to_si_value(horizon, Dimension::duration, "horizon");
     campaign.seed = seed;
-    campaign.confidence = confidence;
+    campaign.confidence = to_si_value(confidence, Dimension::fraction, "confidence");
     campaign.threads = threads;
     campaign.steady_state = steady_state;
     campaign.checks_assumptions = true;
@@ -177,58 +323,42 @@ class PyTopology {
     if (outcomes && !runs) {
       throw std::invalid_argument("outcomes=True needs a number of runs, such as runs=10000");
     }
-    return run_interruptibly([&](const std::atomic<bool>& interrupted) {
-      campaign.interrupted = &interrupted;
-      CampaignResult result = simulate(topology(), campaign);
-      PyResults results;
-      results.runs = result.outcome.summary.runs;
-      results.estimates = flatten_assessment(result.estimates);
-      for (const CompiledService& service : topology().system().services) {
-        results.service_names.push_back(service.name);
-      }
-      for (const ObjectiveEstimate& o : result.estimates.objectives) {
-        results.verdicts[key_with_subject(o)] = strict_verdict_name(o);
-      }
-      results.assumed =
-          report::assumed_text(report::Localiser(report::Language::english), result.estimates);
-      results.per_run_outcomes = std::move(result.outcome.summary.outcomes);
-      return results;
-    });
+    std::atomic<std::uint64_t> runs_done = 0;
+    const OnProgress count_runs = [&](const Progress& p, const auto&) {
+      runs_done = p.runs_done + p.rare_event_runs.value_or(0);
+    };
+    return run_interruptibly(
+        [&](const std::atomic<bool>& interrupted) {
+          campaign.interrupted = &interrupted;
+          CampaignResult result = simulate(topology(), campaign, count_runs);
+          PyResults results;
+          results.runs = result.outcome.summary.runs;
+          results.estimates = flatten_assessment(result.estimates);
+          for (const CompiledService& service : topology().system().services) {
+            results.service_names.push_back(service.name);
+          }
+          for (const ObjectiveEstimate& o : result.estimates.objectives) {
+            results.verdicts[key_with_subject(o)] = strict_verdict_name(o);
+          }
+          results.assumed =
+              report::assumed_text(report::Localiser(report::Language::english), result.estimates);
+          results.per_run_outcomes = std::move(result.outcome.summary.outcomes);
+          return results;
+        },
+        [&] { return report::format_count(runs_done, "run"); });
   }
 
   py::dict solve(bool memoryless) const {
-    const ExactSolution exact = run_interruptibly([&](const std::atomic<bool>& interrupted) {
-      const System& system = topology().system(memoryless ? DistributionForm::memoryless
-                                                          : DistributionForm::as_written);
-      for (const DistributionPtr& distribution : system.model->distributions) {
-        if (!distribution->depends_on_start_time() &&
-            !system.has_scripted_faults_growth_or_one_offs)
-          continue;
-        throw std::invalid_argument(
-            "not applicable: the topology depends on the clock or calendar; use run(), or "
-            "memoryless=True");
-      }
-      ExactSolverOptions options;
-      options.interrupted = &interrupted;
-      options.interchangeable_sets = find_interchangeable_components(topology(), system);
-      options.avoid_lumping_if_small = true;
-      return nines::solve_exact(system, options);
-    });
+    const DistributionForm form =
+        memoryless ? DistributionForm::memoryless : DistributionForm::as_written;
+    const std::vector<NamedEstimate> figures = run_interruptibly(
+        [&](const std::atomic<bool>& interrupted) {
+          return solve_steady_state(topology(), form, interrupted);
+        },
+        [] { return "solving"; });
     py::dict result;
-    const auto add = [&](const auto& measures, const auto& subject) {
-      py::dict values;
-      for (const auto& measure : measures) {
-        if (measure.get_exact == nullptr) continue;
-        const ExactValue value = measure.get_exact(subject);
-        if (value && *value) values[py::str(std::string(measure.key))] = **value;
-      }
-      for (const MeasureEstimate& named : subject.extra_measures) {
-        values[py::str(std::string(named.measure->key))] = named.estimate.value;
-      }
-      result[py::str(subject.name)] = values;
-    };
-    for (const ExactService& service : exact.services) add(service_measures(), service);
-    for (const ExactGroup& group : exact.groups) add(group_measures(), group);
+    for (const auto& [subject, measure, e] : figures)
+      result.attr("setdefault")(subject, py::dict())[py::str(measure)] = e.value;
     return result;
   }
 
@@ -242,12 +372,14 @@ class PyTopology {
     if (service_index == topology().services.size()) {
       throw py::key_error(fmt::format("there is no service named '{}'", service));
     }
-    const StructuralAnalysis structure = run_interruptibly([&](const std::atomic<bool>&) {
-      StructuralAnalysisOptions options;
-      options.max_cut_order = max_order;
-      return analyse_structure_with_spofs(topology(), service_index, options,
-                                          simulate_single_failures(topology())[service_index]);
-    });
+    const StructuralAnalysis structure = run_interruptibly(
+        [&](const std::atomic<bool>&) {
+          StructuralAnalysisOptions options;
+          options.max_cut_order = max_order;
+          return analyse_structure_with_spofs(topology(), service_index, options,
+                                              simulate_single_failures(topology())[service_index]);
+        },
+        [] { return "finding cut sets"; });
     py::list sets;
     for (std::size_t i = 0; i < structure.cut_sets.sets.size(); ++i) {
       py::list names;
@@ -264,50 +396,28 @@ class PyTopology {
 
  private:
   LoadResult loaded_;
+  std::string changed_text_;
 };
 
-py::class_<PyTopology> define_run(py::class_<PyTopology> type) {
-  return type
-      .def(
-          "run",
-          [](const PyTopology& topology, const py::object& horizon, std::uint64_t seed,
-             double confidence, unsigned threads, bool steady_state, bool outcomes) {
-            return topology.run<Sampling::with_rare_events>(
-                Campaign().runs, horizon, seed, confidence, threads, steady_state, outcomes);
-          },
-          py::kw_only(), py::arg("horizon") = "1y", py::arg("seed") = 1,
-          py::arg("confidence") = 0.95, py::arg("threads") = 0, py::arg("steady_state") = false,
-          py::arg("outcomes") = false,
-          "Simulates 10,000 runs, then samples rare events unless outcomes=True.")
-      .def("run", &PyTopology::run<Sampling::fixed_run_count>, py::arg("runs"),
-           py::arg("horizon") = "1y", py::arg("seed") = 1, py::arg("confidence") = 0.95,
-           py::arg("threads") = 0, py::arg("steady_state") = false, py::arg("outcomes") = false,
-           "Simulates the given number of Monte Carlo runs, like `nines run --runs N`. With "
-           "runs=None, chooses the number itself and uses rare-event sampling if needed, like "
-           "`nines run`.");
-}
-
-}  // namespace
-}  // namespace nines::python
-
-PYBIND11_MODULE(nines, m) {
-  using namespace nines;
-  using namespace nines::python;
-  m.doc() =
-      "Monte Carlo simulator for high-availability systems: estimates availability and the causes "
-      "of downtime.";
-
+void define_results(const py::module_& m) {
   py::class_<Estimate>(m, "Estimate", "A value with its confidence interval.")
       .def_readonly("value", &Estimate::value)
       .def_readonly("low", &Estimate::low)
       .def_readonly("high", &Estimate::high)
+      .def(py::pickle([](const Estimate& e) { return std::tuple(e.value, e.low, e.high); },
+                      [](const std::tuple<double, double, double>& state) {
+                        return std::apply([](auto... x) { return Estimate{x...}; }, state);
+                      }))
       .def("__float__", [](const Estimate& e) { return e.value; })
       .def("__repr__", [](const Estimate& e) {
         return fmt::format("{:.6g} ({:.6g} … {:.6g})", e.value, e.low, e.high);
       });
 
   py::class_<PyResults>(m, "Results", "The results of a simulation.")
-      .def_readonly("runs", &PyResults::runs)
+      .def(py::pickle([](const PyResults& r) { return r.pickled(); }, &PyResults::unpickled))
+      .def("__repr__", [](const PyResults& r) { return "<Results of " + r.summary() + ">"; })
+      .def("_repr_html_", &PyResults::html)
+      .def_readonly("runs", &PyResults::runs, "The number of plain Monte Carlo runs.")
       .def_readonly("verdicts", &PyResults::verdicts,
                     "The verdict on each objective: 'met', 'missed' or 'not_shown'.")
       .def_readonly("assumed", &PyResults::assumed,
@@ -319,19 +429,65 @@ PYBIND11_MODULE(nines, m) {
       .def("outcomes", &PyResults::outcomes_as_columns, py::arg("service"),
            "Returns a service's downtime, outages and failed requests in each run, as arrays. "
            "Requires run(…, outcomes=True).");
+}
 
+py::class_<PyTopology> define_run(py::class_<PyTopology> type) {
+  return type
+      .def(
+          "run",
+          [](const PyTopology& topology, const py::object& horizon, std::uint64_t seed,
+             const py::object& confidence, unsigned threads, bool steady_state, bool outcomes,
+             const py::object& precision, const std::string& precision_of) {
+            return topology.run<Sampling::with_rare_events>(
+                precision.is_none() ? std::optional(Campaign().runs) : std::nullopt, horizon, seed,
+                confidence, threads, steady_state, outcomes, precision, precision_of);
+          },
+          py::kw_only(), py::arg("horizon") = "1y", py::arg("seed") = 1,
+          py::arg("confidence") = 0.95, py::arg("threads") = 0, py::arg("steady_state") = false,
+          py::arg("outcomes") = false, py::arg("precision") = py::none(),
+          py::arg("precision_of") = "unavailability",
+          "Simulates 10,000 runs, then samples rare events unless outcomes=True. With a precision, "
+          "such as 0.05, simulates until it is reached, like `nines run --precision`.")
+      .def("run", &PyTopology::run<Sampling::fixed_run_count>, py::arg("runs"),
+           py::arg("horizon") = "1y", py::arg("seed") = 1, py::arg("confidence") = 0.95,
+           py::arg("threads") = 0, py::arg("steady_state") = false, py::arg("outcomes") = false,
+           py::arg("precision") = py::none(), py::arg("precision_of") = "unavailability",
+           "Simulates the given number of Monte Carlo runs, like `nines run --runs N`. With "
+           "runs=None, chooses the number itself and uses rare-event sampling if needed, like "
+           "`nines run`.");
+}
+
+}  // namespace
+}  // namespace nines::python
+
+PYBIND11_MODULE(_core, m) {
+  using namespace nines;
+  using namespace nines::python;
+  m.attr("version") = version();
+  m.def("si_value", &parse_si_value, py::arg("text"));
+
+  define_results(m);
   define_run(py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated."))
-      .def_property_readonly("title", [](const PyTopology& t) { return t.topology().title; })
-      .def_property_readonly("warnings", &PyTopology::warnings)
-      .def_property_readonly("services",
-                             [](const PyTopology& t) {
-                               std::vector<std::string> names;
-                               for (const auto& s : t.topology().services) names.push_back(s.name);
-                               return names;
-                             })
+      .def(py::pickle([](const PyTopology& t) { return t.pickled(); }, &PyTopology::unpickled))
+      .def("__repr__", [](const PyTopology& t) { return "<Topology " + t.summary() + ">"; })
+      .def("_repr_html_",
+           [](const PyTopology& t) {
+             return fmt::format("<details><summary>{}</summary><pre>{}</pre></details>",
+                                report::escape_html(t.summary()), report::escape_html(t.text()));
+           })
+      .def_property_readonly(
+          "name", [](const PyTopology& t) { return t.topology().name; },
+          "The file's name, without its extension.")
+      .def_property_readonly(
+          "title", [](const PyTopology& t) { return t.topology().title; },
+          "The title; empty if there is none.")
+      .def_property_readonly("text", &PyTopology::text, "The topology as YAML, with its changes.")
+      .def_property_readonly("_data_files", &PyTopology::data_files)
+      .def_property_readonly("warnings", &PyTopology::warnings, "What `nines validate` warns of.")
+      .def_property_readonly("services", &PyTopology::service_names, "The names of the services.")
       .def("change", &PyTopology::with_changes, py::arg("values"),
            "Returns a copy of the topology with values overridden by path: "
-           "{'groups.web.min_healthy': 3}.")
+           "{'groups.web.min_healthy': 3}. A plain number is in SI units.")
       .def("solve", &PyTopology::solve, py::arg("memoryless") = false,
            "Returns the exact steady-state results of the Markov chain, like `nines solve`.")
       .def("cuts", &PyTopology::cut_sets, py::arg("service") = "", py::arg("order") = 3,
@@ -340,8 +496,8 @@ PYBIND11_MODULE(nines, m) {
 
   m.def(
       "load",
-      [](const std::string& name) {
-        return PyTopology(load_topology_file(resolve_topology_path(name)));
+      [](const std::filesystem::path& path) {
+        return PyTopology(load_topology_file(resolve_topology_path(path.string())));
       },
       py::arg("path_or_name"), "Loads a topology from a file, or a bundled example by name.");
   m.def(

@@ -186,7 +186,7 @@ class CampaignRunner {
     const RunsSummary& summary = outcome_.summary;
     if (samples_rare_events(campaign_.sampling)) {
       run_plain_blocks(campaign_.runs, [&] {
-        return are_initial_plain_runs_done(system_, summary) ||
+        return are_initial_plain_runs_done(system_, campaign_, summary) ||
                (campaign_.precision &&
                 are_plain_runs_precise(system_, campaign_, summary, topology_));
       });
@@ -210,9 +210,10 @@ class CampaignRunner {
       return campaign_.sampling == Sampling::as_needed &&
              estimated_cpu_s(system_, summary) >= kMaxDefaultPlainCpu_s;
     };
-    if (!are_initial_plain_runs_done(system_, summary)) {
+    if (!are_initial_plain_runs_done(system_, campaign_, summary)) {
       run_plain_blocks(campaign_.runs - summary.runs, [&] {
-        return summary.runs < campaign_.runs && are_initial_plain_runs_done(system_, summary);
+        return summary.runs < campaign_.runs &&
+               are_initial_plain_runs_done(system_, campaign_, summary);
       });
     }
     if (is_interrupted_or_timed_out()) return;

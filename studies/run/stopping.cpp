@@ -56,12 +56,12 @@ double required_sample_growth_factor(const Estimates& estimates, double precisio
   return growth;
 }
 
-/// True if all losses and failed requests seen by rare-event sampling reach `kDefaultPrecision`.
+/// True if all losses and failed requests seen by rare-event sampling reach `precision`.
 bool are_losses_and_failed_requests_precise(const System& system,
                                             const RunsSummary& rare_event_summary,
-                                            const Estimates& estimates) {
-  const auto is_precise = [](const BivariateRunSums& sums, const Estimate& e) {
-    return sums.x == 0 || relative_half_width(e) <= kDefaultPrecision;
+                                            const Estimates& estimates, double precision) {
+  const auto is_precise = [&](const BivariateRunSums& sums, const Estimate& e) {
+    return sums.x == 0 || relative_half_width(e) <= precision;
   };
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     const std::optional<Estimate>& failed = estimates.services[s].failed_requests_per_year;
@@ -236,8 +236,10 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
   return false;
 }
 
-bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary) {
-  return summary.runs >= kMaxInitialPlainRuns ||
+bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
+                                 const RunsSummary& summary) {
+  return summary.runs >=
+             (campaign.skips_minimum_work ? kFewInitialPlainRuns : kMaxInitialPlainRuns) ||
          estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
 }
 
@@ -281,11 +283,15 @@ bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max
 NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                 const CampaignOutcome& outcome) {
   const double spent_s = rare_event_cpu_s(outcome);
-  if (spent_s < kMinRareEventCpu_s || should_continue_rare_cause_check(outcome))
+  if ((spent_s < kMinRareEventCpu_s && !campaign.skips_minimum_work) ||
+      should_continue_rare_cause_check(outcome))
     return NextSampler::rare_events;
   const Estimates estimates = interim_estimates(system, campaign, outcome);
+  const double loss_precision = std::max(
+      kDefaultPrecision, campaign.skips_minimum_work ? campaign.precision.value_or(0.0) : 0.0);
   if (spent_s < kLossPrecisionCpuBudget_s &&
-      !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates))
+      !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates,
+                                              loss_precision))
     return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
     return meets_default_stopping_rule(system, campaign, outcome, estimates)

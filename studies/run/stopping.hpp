@@ -10,6 +10,8 @@ namespace nines {
 
 /// Plain Monte Carlo runs before rare-event sampling starts.
 inline constexpr std::uint64_t kMaxInitialPlainRuns = 10'000;
+/// The same with `Campaign::skips_minimum_work`: enough to judge a verdict on 99 % of the runs.
+inline constexpr std::uint64_t kFewInitialPlainRuns = 640;
 
 /// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An
 /// undersampled service is not precise. Throws std::invalid_argument if nothing has the measure.
@@ -24,8 +26,9 @@ bool is_data_loss_measure(const std::string& measure);
 /// True if some group can lose writes or all data, and the runs have seen too few such losses.
 bool has_undersampled_data_losses(const System& system, const RunsSummary& summary);
 
-/// True once the plain runs have reached `kMaxInitialPlainRuns` or used up their CPU budget.
-bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary);
+/// True once the plain runs have reached their initial number, or used up their CPU budget.
+bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
+                                 const RunsSummary& summary);
 
 inline constexpr std::uint64_t kMinDefaultRuns = 4;
 /// Returns at most `kRunsPerBlock`. It depends on the cost of a run and not on the variance,

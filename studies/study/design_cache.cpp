@@ -9,6 +9,7 @@
 #include "studies/assessment/bottleneck.hpp"
 #include "studies/incidents/event_bytes.hpp"
 #include "studies/run/compare.hpp"
+#include "studies/study/solved_design.hpp"
 
 namespace nines {
 
@@ -91,6 +92,7 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
   // `nines plan` ignores the study's `runs`, which would otherwise turn off rare-event sampling.
   campaign.sampling = loaded_study_.texts.rare_event_sampling_disabled ? Sampling::fixed_run_count
                                                                        : Sampling::with_rare_events;
+  campaign.skips_minimum_work = campaign.has_brief_rare_event_sampling = false;
   campaign.horizon_s = horizon_.length_s();
   if (auto& covers = campaign.measure_options.objectives.covers;
       !covers && study().covers_all_events)
@@ -134,6 +136,8 @@ std::shared_ptr<const CompiledDesign> DesignCache::get(std::size_t design) {
     // Each design is measured against the objectives of its own topology.
     compiled->campaign.measure_options = default_campaign(*topology).measure_options;
     if (is_for_design_selection_) apply_plan_settings(*topology, compiled->campaign);
+    compiled->is_solved = study().solved_form && !is_for_design_selection_;
+    compiled->campaign.steady_state = study().campaign.steady_state && !study().solved_form;
     compiled->warm_up = check_campaign_and_find_warm_up(*compiled->system, compiled->campaign);
   } catch (const std::invalid_argument& error) {
     throw InvalidDesignError(error.what(), fmt::format("design {} ({}): {}", design + 1,
@@ -143,6 +147,25 @@ std::shared_ptr<const CompiledDesign> DesignCache::get(std::size_t design) {
   if (auto cached = compiled_designs_[design].lock()) return cached;
   compiled_designs_[design] = compiled;
   return compiled;
+}
+
+std::shared_ptr<const BranchPlan> DesignCache::shared_findings_for(
+    std::size_t design, const std::atomic<bool>& cancelled) {
+  const std::optional<StudyDesign> origin = with_base_failure_times(study(), design);
+  if (!origin) return nullptr;
+  {
+    const std::lock_guard lock(mutex_);
+    const auto cached = shared_findings_.find(origin->level_index_by_factor);
+    if (cached != shared_findings_.end()) return cached->second;
+  }
+  const LoadResult loaded = load_design_topology(study(), *loaded_study_.base_topology, *origin);
+  if (!loaded.topology) return nullptr;
+  const LazilyCompiledTopologyPtr topology =
+      filter_topology_events(loaded.topology, study().event_selection);
+  auto findings = find_failure_sets(topology->system(), study().campaign, *topology, cancelled);
+  if (cancelled) return nullptr;
+  const std::lock_guard lock(mutex_);
+  return shared_findings_[origin->level_index_by_factor] = std::move(findings);
 }
 
 std::shared_ptr<const BranchPlan> DesignCache::rare_event_sampling_plan_of(
@@ -158,8 +181,11 @@ std::shared_ptr<const BranchPlan> DesignCache::rare_event_sampling_plan_of(
   if (known.plan && known.horizon_s == compiled->campaign.horizon_s && !study().perturbation &&
       !study().uses_typical_values)
     return known.plan;
+  const auto findings = compiled->campaign.has_brief_rare_event_sampling
+                            ? shared_findings_for(design, cancelled)
+                            : nullptr;
   auto plan = plan_branches(*compiled->system, compiled->campaign, compiled->warm_up,
-                            compiled->topology.get(), cancelled);
+                            compiled->topology.get(), cancelled, findings.get());
   if (cancelled) return nullptr;
   const std::lock_guard lock(mutex_);
   if (rare_event_plans_.size() == kMaxCachedPlans)
@@ -194,6 +220,12 @@ std::vector<SerializedBlockResult> StudyWorker::simulate_rare_event_blocks(
 std::vector<SerializedBlockResult> StudyWorker::simulate_blocks(
     std::uint32_t design, std::uint32_t first_block, std::uint32_t block_count,
     const std::atomic<bool>& cancelled) {
+  if (first_block == kSolutionBlock) {
+    std::string solution = solve_into_block(*designs_.get(design)->topology,
+                                            designs_.study().solved_form.value(), cancelled);
+    if (cancelled) return {};
+    return {{design, first_block, 0, std::move(solution), {}}};
+  }
   if (first_block == kEventTrialBlock) {
     const auto compiled = designs_.get(design);
     const SingleEvents events =

@@ -21,6 +21,7 @@ struct CompiledDesign {
   Campaign campaign;
   WarmUp warm_up;
   OverloadEffect overload_effect = OverloadEffect::degrades;  ///< with which `system` was compiled
+  bool is_solved = false;                                     ///< in place of being simulated
 };
 
 /// Returns `design` with typical values in place of its ideal defaults.
@@ -76,6 +77,9 @@ class DesignCache {
 
  private:
   LazilyCompiledTopologyPtr load_design(std::size_t design) const;
+  /// Searches the base topology, never another design: the result must not depend on their order.
+  std::shared_ptr<const BranchPlan> shared_findings_for(std::size_t design,
+                                                        const std::atomic<bool>& cancelled);
   void apply_plan_settings(const Topology& topology, Campaign& campaign) const;
 
   const LoadedStudy& loaded_study_;
@@ -86,6 +90,9 @@ class DesignCache {
   std::mutex mutex_;
   std::map<std::size_t, std::weak_ptr<const CompiledDesign>> compiled_designs_;
   std::map<std::size_t, std::shared_ptr<const BranchPlan>> rare_event_plans_;
+  /// By the levels of `with_base_failure_times`.
+  std::map<std::vector<std::optional<std::size_t>>, std::shared_ptr<const BranchPlan>>
+      shared_findings_;
 };
 
 /// Simulates assigned blocks. Each thread has its own worker.

@@ -23,6 +23,7 @@ void check_same_study(const LoadedStudy& first, const Store& shard) {
                     shard.path(), name));
   }
   const char* mismatch = texts.catalogue_text == first.texts.catalogue_text ? "study" : "catalogue";
+  if (texts.table_text != first.texts.table_text) mismatch = "table of designs";
   if (change == StudyChange::topology) mismatch = "topology";
   if (texts.plan_seed) mismatch = "store type (plan)";
   throw StoreError(fmt::format(

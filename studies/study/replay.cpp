@@ -68,6 +68,8 @@ bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
     const std::vector<SerializedBlockResult> replayed =
         StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
     if (replayed.empty() || replayed.front().runs != stored.runs) return false;
+    if (stored.block_index == kSolutionBlock)
+      return replayed.front().serialized_summary == stored.serialized_summary;
     RunsSummary summary = deserialize_summary(replayed.front().serialized_summary);
     const std::optional<RunsSummary> old = summary_unless_corrupt(stored);
     // Blocks of an older byte format lack measures, and cannot be merged with new ones.

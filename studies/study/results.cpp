@@ -11,11 +11,16 @@
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/tail_splice.hpp"
 #include "studies/run/stopping.hpp"
+#include "studies/study/solved_design.hpp"
 
 namespace nines {
 
 DesignResultAccumulator::DesignResultAccumulator(std::shared_ptr<const CompiledDesign> compiled)
     : DesignResultAccumulator(std::move(compiled), 0) {
+  if (compiled_design_->is_solved) {
+    solution_block_.requested = 1;
+    return;
+  }
   max_runs_ = compiled_design_->campaign.runs;
   applies_stopping_rule_ = true;
   outcome_.needs_rare_cause_check = samples_rare_events(compiled_design_->campaign.sampling);
@@ -65,8 +70,8 @@ void DesignResultAccumulator::use_rare_event_sampling() {
 
 std::optional<BlockAssignment> DesignResultAccumulator::next_assignment(std::uint32_t design,
                                                                         std::uint32_t block_limit) {
-  for (BlockCounters* const sequence :
-       {&monte_carlo_blocks_, &rare_event_blocks_, &typical_blocks_, &event_trial_block_}) {
+  for (BlockCounters* const sequence : {&monte_carlo_blocks_, &rare_event_blocks_, &typical_blocks_,
+                                        &event_trial_block_, &solution_block_}) {
     // Assign the first rare-event block alone: its worker does set-up that the others then reuse.
     const std::uint32_t limit = sequence == &rare_event_blocks_ && sequence->merged == 0
                                     ? std::min(1U, sequence->requested)
@@ -105,6 +110,10 @@ void DesignResultAccumulator::add_block(const SerializedBlockResult& block) {
                                   compiled_design_->system->services);
   }
   unmerged_blocks_.emplace(block.block_index, block);
+  if (block.block_index == kSolutionBlock) {
+    solution_block_.merged = 1;
+    is_done_ = true;
+  }
   merge_ready_blocks();
 }
 
@@ -184,7 +193,7 @@ void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_
 }
 
 void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
-  const auto& [topology, system, campaign, warm_up, overload_effect] = *compiled_design_;
+  const auto& [topology, system, campaign, warm_up, overload_effect, is_solved] = *compiled_design_;
   std::uint64_t checkpoint = next_precision_check_block(0);
   while (checkpoint < monte_carlo_blocks_.merged)
     checkpoint = next_precision_check_block(checkpoint);
@@ -192,7 +201,7 @@ void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
   if (outcome_.needs_rare_cause_check && !has_started_rare_event_check_) {
     const bool is_pilot_done =
         monte_carlo_blocks_.merged == max_blocks() ||
-        are_initial_plain_runs_done(*system, summary()) ||
+        are_initial_plain_runs_done(*system, campaign, summary()) ||
         (is_at_checkpoint && are_plain_runs_precise(*system, campaign, summary(), topology.get()));
     if (is_pilot_done) return request_rare_event_check();
   } else if (is_at_checkpoint && is_outcome_precise(*system, campaign, outcome_, topology.get())) {
@@ -232,6 +241,9 @@ void DesignResultAccumulator::apply_stopping_rule() {
 
 Assessment DesignResultAccumulator::assessment(
     EstimateDetail detail, std::optional<CampaignOutcome> rare_cause_check) const {
+  if (solution_block_.merged > 0)
+    return assess_solved_block(*compiled_design_->topology,
+                               unmerged_blocks_.at(kSolutionBlock).serialized_summary);
   Campaign campaign = compiled_design_->campaign;
   // A design that a plan has only screened is judged like any other plain runs.
   if (!has_started_rare_event_check_ && !outcome_.needs_rare_cause_check &&

@@ -33,6 +33,8 @@ class DesignResultAccumulator {
   const CampaignOutcome& outcome() const { return outcome_; }
   const RunsSummary& summary() const { return outcome_.summary; }
   const BlockMeanSeries& per_block_means() const { return per_block_means_; }
+  bool has_figures() const { return summary().runs > 0 || solution_block_.merged > 0; }
+  /// Throws `InvalidDesignError` for a design that could not be solved.
   Assessment assessment(EstimateDetail detail = EstimateDetail::all,
                         std::optional<CampaignOutcome> rare_cause_check = {}) const;
   /// See `interim_estimates`.
@@ -86,6 +88,7 @@ class DesignResultAccumulator {
   BlockCounters rare_event_blocks_{.first_block = kFirstRareEventBlock};
   BlockCounters typical_blocks_{.first_block = kFirstTypicalBlock};
   BlockCounters event_trial_block_{.first_block = kEventTrialBlock};
+  BlockCounters solution_block_{.first_block = kSolutionBlock};
   std::optional<SingleEvents> single_events_;
   std::optional<RunsSummary> paired_runs_;  ///< the plain runs that `typical_runs_` repeats
   std::optional<RunsSummary> typical_runs_;

@@ -1,11 +1,13 @@
 // Generates the designs of a study (combinations of levels), and builds the topology of each.
 #include <algorithm>
+#include <array>
 
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "engine/base/text.hpp"
 #include "engine/random/random.hpp"
 #include "studies/study/definition/study.hpp"
 #include "topologies/editing/removal.hpp"
@@ -15,15 +17,42 @@
 namespace nines {
 namespace {
 
-std::vector<DocumentChange> changes_of_design(const Study& study, std::size_t design) {
+std::vector<DocumentChange> changes_of_design(const Study& study, const StudyDesign& design) {
   std::vector<DocumentChange> changes;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].level_index_by_factor[f];
+    const auto& level = design.level_index_by_factor[f];
     if (!level) continue;
     for (const DocumentChange& change : study.factors[f].levels[*level].topology_changes)
       changes.push_back(change);
   }
   return changes;
+}
+
+const Diagnostic* find_cell_error(const Study& study, std::size_t design) {
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    const auto& level = study.designs[design].level_index_by_factor[f];
+    if (level && study.factors[f].levels[*level].error)
+      return &*study.factors[f].levels[*level].error;
+  }
+  return nullptr;
+}
+
+/// Returns the errors of an invalid design. Those of a table's row are located in the table.
+std::string format_design_errors(const LoadedStudy& loaded, std::size_t design,
+                                 const LoadResult& invalid) {
+  const Study& study = *loaded.study;
+  const std::size_t line = study.designs[design].table_line;
+  if (line == 0 || invalid.errors.empty()) {
+    return fmt::format("design {} ({}) is not a valid topology:\n{}", design + 1,
+                       study.design_label(design),
+                       format_diagnostics(invalid.errors, invalid.source));
+  }
+  const Diagnostic& error = invalid.errors.front();
+  const std::string hint = error.hint.text.english();
+  return fmt::format("{}:{}: design {} ({}) is invalid: {}\n{}", loaded.texts.table_path, line,
+                     design + 1, study.design_label(design),
+                     without_control_characters(error.message.english()),
+                     hint.empty() ? "" : "hint: " + without_control_characters(hint) + "\n");
 }
 
 /// Returns the entries that `changes` remove, with ranges expanded to their new sizes.
@@ -190,19 +219,49 @@ void add_latin_hypercube_designs(Study& study, std::size_t design_count) {
 }
 
 LoadResult load_design_topology(const Study& study, const LoadResult& base, std::size_t design) {
-  const auto& found = study.designs[design].found_topology;
-  return load_with_changes(study, found ? *found : base, changes_of_design(study, design));
+  if (const Diagnostic* const error = find_cell_error(study, design))
+    return {.source = base.source, .errors = {*error}};
+  return load_design_topology(study, base, study.designs[design]);
+}
+
+LoadResult load_design_topology(const Study& study, const LoadResult& base,
+                                const StudyDesign& design) {
+  return load_with_changes(study, design.found_topology ? *design.found_topology : base,
+                           changes_of_design(study, design));
+}
+
+std::optional<StudyDesign> with_base_failure_times(const Study& study, std::size_t design) {
+  const auto is_failure_time = [](const DocumentChange& change) {
+    constexpr std::array kKeys{"mttf", "mttr", "afr", "time_to_failure", "time_to_repair"};
+    return contains(kKeys, change.path.back()) && parse_si_value(change.value.text) > 0.0;
+  };
+  const auto is_resize = [](const DocumentChange& change) {
+    return !change.rename_last_key_to.empty();
+  };
+  StudyDesign origin = study.designs[design];
+  for (std::size_t f = 0; f < study.factors.size(); ++f) {
+    std::optional<std::size_t>& level = origin.level_index_by_factor[f];
+    if (!level) continue;
+    const std::vector<DocumentChange>& changes = study.factors[f].levels[*level].topology_changes;
+    if (std::ranges::all_of(changes, is_failure_time)) {
+      level.reset();
+    } else if (!std::ranges::all_of(changes, is_resize)) {
+      return std::nullopt;
+    }
+  }
+  return origin;
 }
 
 LoadResult load_design_keeping_removed_entries(const Study& study, const LoadResult& base,
                                                std::size_t design) {
   const auto& found = study.designs[design].found_topology;
-  return load_skipping_removal_changes(found ? *found : base, changes_of_design(study, design));
+  return load_skipping_removal_changes(found ? *found : base,
+                                       changes_of_design(study, study.designs[design]));
 }
 
 std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, const LoadResult& base,
                                                          std::size_t design) {
-  const std::vector<DocumentChange> changes = changes_of_design(study, design);
+  const std::vector<DocumentChange> changes = changes_of_design(study, study.designs[design]);
   const LoadResult loaded = load_with_changes(study, base, changes);
   if (loaded.topology || loaded.is_down_when_healthy) return std::nullopt;
   const auto error = std::ranges::find_if(
@@ -273,8 +332,7 @@ std::string validate_designs(LoadedStudy& loaded_study,
       if (std::ranges::all_of(services, has_service)) continue;
     }
     if (++invalid > kMaxErrorsShown) continue;
-    out += fmt::format("design {} ({}) is not a valid topology:\n", d + 1, study.design_label(d));
-    out += format_diagnostics(loaded.errors, loaded.source);
+    out += format_design_errors(loaded_study, d, loaded);
   }
   if (invalid > kMaxErrorsShown)
     out += fmt::format("invalid designs not shown: {}\n", invalid - kMaxErrorsShown);

@@ -33,6 +33,23 @@ Estimates without_warnings(Estimates estimates) {
   return estimates;
 }
 
+std::vector<DesignDifference> exact_differences(const Estimates& reference,
+                                                const Estimates& design) {
+  std::vector<DesignDifference> differences;
+  for (const ServiceEstimates& s : design.services) {
+    const auto before = std::ranges::find(reference.services, s.name, &ServiceEstimates::name);
+    if (before == reference.services.end() || s.parent_service_index) continue;
+    const double change = s.unavailability.value - before->unavailability.value;
+    differences.push_back({ComparedMeasure::unavailability,
+                           s.name,
+                           before->unavailability,
+                           s.unavailability,
+                           {change, change, change},
+                           {}});
+  }
+  return differences;
+}
+
 }  // namespace
 
 StudyEstimates estimate_study(
@@ -59,12 +76,14 @@ StudyEstimates estimate_study(
     std::unique_ptr<DesignResultAccumulator> result;
     try {
       result = std::make_unique<DesignResultAccumulator>(designs.get(d));
+      result->add_stored_blocks(store, static_cast<std::uint32_t>(d));
+      if (designs.study().solved_form && result->has_figures())
+        design.estimates = result->assessment();
     } catch (const InvalidDesignError& error) {
       design.invalid_reason = error.reason();
       design.is_complete = true;
       continue;
     }
-    result->add_stored_blocks(store, static_cast<std::uint32_t>(d));
     design.runs = result->summary().runs;
     design.is_complete = result->is_done();
     design.stop_reason = result->stop_reason();
@@ -90,6 +109,8 @@ StudyEstimates estimate_study(
           {*result->compiled_design().system, compared, result->per_block_means()},
           designs.study().campaign.confidence);
     }
+    if (reference && designs.study().solved_form)
+      design.differences_from_reference = exact_differences(reference_estimates, compared);
     if (on_design) on_design(design, *result);
     if (!reference) {
       reference = std::move(result);

@@ -22,6 +22,8 @@ struct EstimatedDesign {
   Assessment estimates;
   /// Paired differences from the reference design. Empty for that design, and if there are no runs.
   std::vector<DesignDifference> differences_from_reference;
+
+  bool has_figures() const { return runs > 0 || !estimates.exact_figures.empty(); }
 };
 
 struct StudyEstimates {

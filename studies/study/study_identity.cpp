@@ -23,7 +23,7 @@ bool have_same_topology(const LoadedStudy& a, const LoadedStudy& b) {
 bool have_same_runs(const Study& a, const Study& b) {
   return a.campaign.seed == b.campaign.seed && a.campaign.horizon_s == b.campaign.horizon_s &&
          a.campaign.steady_state == b.campaign.steady_state &&
-         a.event_selection == b.event_selection;
+         a.event_selection == b.event_selection && a.solved_form == b.solved_form;
 }
 
 bool have_same_presentation(const Study& a, const Study& b) {
@@ -54,14 +54,17 @@ bool have_compatible_blocks(const LoadedStudy& a, const LoadedStudy& b) {
 bool have_same_stopping_rule(const Campaign& a, const Campaign& b) {
   return a.runs == b.runs && a.precision == b.precision &&
          a.precision_measure == b.precision_measure && a.sampling == b.sampling &&
-         a.confidence == b.confidence;
+         a.confidence == b.confidence &&
+         a.has_brief_rare_event_sampling == b.has_brief_rare_event_sampling;
 }
 
 StudyChange change_since(StudySourceTexts stored, const LoadedStudy& current) {
   const StudySourceTexts& texts = current.texts;
   if (stored.study_text == texts.study_text && stored.topology_text == texts.topology_text &&
-      stored.catalogue_text == texts.catalogue_text && have_same_data_files(stored, texts))
+      stored.catalogue_text == texts.catalogue_text && stored.table_text == texts.table_text &&
+      have_same_data_files(stored, texts))
     return StudyChange::none;
+  stored.skips_minimum_work = texts.skips_minimum_work;
   stored.rare_event_sampling_disabled = texts.rare_event_sampling_disabled;
   const LoadedStudy before = load_study(std::move(stored));
   const LoadedStudy after = load_study(texts);

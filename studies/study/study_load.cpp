@@ -1,23 +1,26 @@
-// Loads a study file, its topology and its catalogue.
+// Loads a study file, its topology, its catalogue and its table of designs.
 #include <filesystem>
 #include <stdexcept>
 
 #include <fmt/format.h>
 
 #include "engine/base/text.hpp"
+#include "studies/study/definition/design_table.hpp"
+#include "studies/study/definition/factor_reading.hpp"
 #include "studies/study/definition/read_study.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-std::string read_document_text(const std::string& path) {
-  TextFile file = read_text_file(path, kMaxDocumentBytes);
-  if (file.size_bytes <= kMaxDocumentBytes) return std::move(file.text);
+std::string read_document_text(const std::string& path, std::size_t max_bytes = kMaxDocumentBytes) {
+  TextFile file = read_text_file(path, max_bytes);
+  if (file.size_bytes <= max_bytes) return std::move(file.text);
   throw std::runtime_error(
-      fmt::format("{}: has {} bytes; the limit is {}", path, file.size_bytes, kMaxDocumentBytes));
+      fmt::format("{}: has {} bytes; the limit is {}", path, file.size_bytes, max_bytes));
 }
 
 /// Resolves the file name `name` relative to the folder of the study file.
@@ -45,6 +48,24 @@ bool replace_base_with_valid_design(const Study& study, LoadResult& base) {
     return true;
   }
   return false;
+}
+
+std::optional<Study> read_study_and_table(LoadedStudy& loaded, YamlValue& root,
+                                          Diagnostics& diagnostics) {
+  if (!loaded.base_topology) return read_study(loaded, root, diagnostics);
+  const YamlValue& topology = loaded.base_topology->root;
+  add_units_to_levels(root, topology);
+  const YamlValue* const file = find_node(root, {"sweep", "table", "file"});
+  if (file == nullptr) return read_study(loaded, root, diagnostics);
+  const SourceSpan file_span = file->span;
+  Diagnostics of_table;
+  const DesignTable table(loaded.texts.table_text, root, topology, diagnostics, of_table);
+  loaded.table_diagnostics = of_table.sorted();
+  if (!of_table.empty()) diagnostics.add_error(file_span, "the table of designs has errors");
+  if (!diagnostics.empty()) return std::nullopt;
+  std::optional<Study> study = read_study(loaded, root, diagnostics);
+  if (study) table.add_designs(*study);
+  return study;
 }
 
 }  // namespace
@@ -93,6 +114,16 @@ LoadedStudy load_study_file(const std::string& path) {
                             Message("the catalogue cannot be read: {}", failure.what()));
     }
   }
+  if (const YamlValue* table = find_node(root, {"sweep", "table", "file"})) {
+    try {
+      texts.table_path = resolve_relative_to_study_file(path, table->text);
+      texts.table_text = read_document_text(texts.table_path, kMaxDesignTableBytes);
+      if (detect_non_csv_format(texts.table_text).empty())
+        texts.table_text = convert_to_utf8(std::move(texts.table_text));
+    } catch (const std::runtime_error& failure) {
+      diagnostics.add_error(table->span, Message("the table cannot be read: {}", failure.what()));
+    }
+  }
   if (!diagnostics.empty()) {
     failed.texts = std::move(texts);
     failed.source = std::move(source);
@@ -130,7 +161,7 @@ LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
                                                loaded.texts.topology_text, loaded.texts.data_files);
     loaded.texts.data_files = loaded.base_topology->data_files;
   }
-  loaded.study = read_study(loaded, root, diagnostics);
+  loaded.study = read_study_and_table(loaded, root, diagnostics);
   if (loaded.base_topology && !loaded.base_topology->topology &&
       !(loaded.study && replace_base_with_valid_design(*loaded.study, *loaded.base_topology))) {
     const YamlValue* topology = find_top_level_scalar(root, "topology");
@@ -145,6 +176,8 @@ LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
 std::string format_study_errors(const LoadedStudy& loaded) {
   std::string out = format_diagnostics(loaded.diagnostics, loaded.source);
   if (loaded.catalogue) out += format_diagnostics(loaded.catalogue_diagnostics, *loaded.catalogue);
+  out += format_diagnostics(loaded.table_diagnostics,
+                            {loaded.texts.table_path, loaded.texts.table_text});
   if (loaded.base_topology)
     out += format_diagnostics(loaded.base_topology->errors, loaded.base_topology->source);
   return out;

@@ -22,8 +22,9 @@ StudyScheduler::StudyScheduler(
   max_blocks_per_design_ =
       static_cast<std::uint32_t>((campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock);
   // If the number of runs depends on their results, one shard must simulate the whole design.
+  const bool has_run_count = !campaign.precision && !designs_.study().solved_form;
   is_sharded_by_block_ =
-      shard_.count > 1 && !campaign.precision && !samples_rare_events(campaign.sampling);
+      shard_.count > 1 && has_run_count && !samples_rare_events(campaign.sampling);
   std::uint64_t total_blocks = 0;
   for (std::uint32_t d = 0; d < design_states_.size(); ++d) {
     for (std::uint32_t b = 0; is_sharded_by_block_ && b < max_blocks_per_design_; ++b) {
@@ -36,7 +37,7 @@ StudyScheduler::StudyScheduler(
   }
   if (!is_sharded_by_block_)
     total_blocks = std::uint64_t{max_blocks_per_design_} * progress_.total_designs;
-  if (!campaign.precision) progress_.total_blocks = total_blocks;
+  if (has_run_count) progress_.total_blocks = total_blocks;
   // Count the stored results now, so that a status query needs no simulation.
   for (const StoredDesignMetadata& stored :
        store_ != nullptr ? store_->designs() : std::vector<StoredDesignMetadata>()) {
@@ -117,9 +118,14 @@ void StudyScheduler::finish_design(std::uint32_t d) {
   design.is_done = true;
   ++progress_.designs_done;
   if (design.result && store_ != nullptr && store_->is_writable()) {
-    const char* reason =
-        design.result->stop_reason() == StopReason::precision ? "precision" : "runs";
-    store_->finish_design(d, reason, rows_to_store(designs_, *design.result));
+    const char* reason = designs_.study().solved_form                            ? "solved"
+                         : design.result->stop_reason() == StopReason::precision ? "precision"
+                                                                                 : "runs";
+    try {
+      store_->finish_design(d, reason, rows_to_store(designs_, *design.result));
+    } catch (const InvalidDesignError&) {
+      store_->finish_design(d, "does not work", {});
+    }
   }
   if (design.result && on_design_done_) on_design_done_(d, std::move(design.result));
   design.result.reset();

@@ -50,6 +50,10 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
                 "{groups.db.replication.delay: 1ms}}. The key `title` names a level in reports."),
       parameter("values", ValueType::any, "List of values to try, in order."),
       map_of("range", range, "Range of values to try, such as {from: 30d, to: 1y, steps: 5}."),
+      parameter("unit", ValueType::text,
+                "Unit of the levels that are plain numbers, such as h. `SI` means seconds, events "
+                "per second, bytes or a fraction of 1. Default: `SI` in a table of designs, "
+                "otherwise none."),
       names("of", {NameKind::part}, "Names of the entries in `parts` to choose from."),
       parameter("title", ValueType::text, "Name of the factor in reports. Default: its key.")};
   schema->exactly_one_of_keys = {{"path", "count", "part", "choices"}};
@@ -108,7 +112,18 @@ Parameter make_sweep_key() {
            "latin_hypercube",
            "Latin hypercube sampling: a fixed number of designs in which each factor covers "
            "its range evenly, in an independent random order (McKay, Beckman, Conover 1979).",
-           {designs})},
+           {designs}),
+       make_sweep(
+           "table",
+           "One design for each row of a CSV file. A column names a factor, which then has "
+           "no `values`, or a key path.",
+           {parameter("file", ValueType::text, "Path of the file, relative to the study file.")
+                .required(),
+            parameter("columns", ValueType::any,
+                      "Names of the columns, if the file has no header."),
+            parameter("id", ValueType::any,
+                      "Columns that only identify a row, and are copied to the results. "
+                      "A column named `id` or `design`, or one without a name, always is.")})},
       "Which combinations of factor levels to simulate. Default: all.");
 }
 
@@ -167,6 +182,13 @@ MapSchema make_study_schema() {
              "`cost`."),
        parameter("catalogue", ValueType::text, "File with `parts` that several studies share."),
        make_sweep_key(),
+       keyword("method", {"simulate", "solve"},
+               "How `nines study` evaluates a design. `solve` gives the exact steady state of its "
+               "Markov chain, as `nines solve` does.")
+           .by_default("simulate", "works for every topology"),
+       boolean(
+           "memoryless",
+           "Whether `solve` replaces each distribution with an exponential one of the same mean."),
        count("runs", static_cast<double>(kMaxRunsPerDesign), "", "",
              "Number of runs per design, in blocks of 64; the maximum if `precision` is set. "
              "Default: up to 10,000, then rare-event sampling if needed."),

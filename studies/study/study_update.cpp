@@ -21,9 +21,13 @@ std::multimap<std::string, std::uint32_t> designs_by_key(const LoadedStudy& stud
 
 /// Returns a filter for the blocks that `campaign` would simulate. The last may have fewer runs.
 BlockFilter make_block_filter(const Campaign& stored, const Campaign& campaign) {
-  return [runs = campaign.runs, samples_rare = samples_rare_events(campaign.sampling),
+  return [runs = campaign.runs,
+          samples_rare =
+              samples_rare_events(campaign.sampling) &&
+              stored.has_brief_rare_event_sampling == campaign.has_brief_rare_event_sampling,
           has_same_confidence =
               stored.confidence == campaign.confidence](const StoredBlockMetadata& b) {
+    if (b.index == kSolutionBlock) return true;
     if (b.index == kEventTrialBlock) return has_same_confidence;  // it holds intervals
     if (b.index >= kFirstLegacyRareEventBlock)
       return samples_rare && b.index >= kFirstRareEventBlock;
@@ -117,6 +121,8 @@ std::optional<Store> archive_all_results(Store& store) {
 
 bool is_revision_of(const LoadedStudy& revised, const LoadedStudy& original) {
   if (!have_compatible_blocks(original, revised)) return false;
+  if (revised.study->sweep == SweepKind::table && original.study->sweep == SweepKind::table)
+    return true;
   if (std::ranges::equal(revised.study->factors, original.study->factors, {}, &Factor::name,
                          &Factor::name)) {
     return true;

@@ -6,7 +6,7 @@
 namespace nines {
 
 /// True if `revised` is an edited version of `original`: it has the same inputs, seed and horizon,
-/// and either the same factors or a design in common.
+/// and the same factors, a design in common, or a table of designs as well.
 bool is_revision_of(const LoadedStudy& revised, const LoadedStudy& original);
 
 struct StudyUpdateResult {

@@ -54,7 +54,7 @@ echo "$newest"
 printf '%s\n' "$newest" GLIBC_2.28 | sort -V --check || fail "a symbol needs $newest"
 ! grep -F -e libstdc++ -e libgcc_s -e "$source/" "$work/needs" || fail "depends on the toolchain"
 grep -q '^==== sleef' "$root$prefix/THIRD-PARTY-LICENSES"
-cmp "$root$prefix/THIRD-PARTY-LICENSES" "$home/wheel/nines_data/THIRD-PARTY-LICENSES"
+cmp "$root$prefix/THIRD-PARTY-LICENSES" "$home/wheel/nines/nines_data/THIRD-PARTY-LICENSES"
 
 echo "== the archive"
 agrees run checkout

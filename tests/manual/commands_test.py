@@ -72,8 +72,8 @@ def shorter(command):
 
 
 def save_named_files(page, folder):
-    for text in blocks(page, "yaml"):
-        if name := re.match(r"# ([\w.-]+\.yaml)\n", text):
+    for text in blocks(page, "yaml") + blocks(page, "csv"):
+        if name := re.match(r"# ([\w.-]+\.(yaml|csv))\n", text):
             (folder / name[1]).write_text(text)
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What the page about notebooks shows works: notebooks_test.py SOURCE BUILD
+"""What the pages about Python and R show works: notebooks_test.py SOURCE BUILD
 
 Each block of Python and R runs by itself, and draws the picture that it names. Fits
 of lifetimes agree with those of R's package survival."""
@@ -29,16 +29,29 @@ def run(command, folder, text=None):
     return done.stdout
 
 
-def blocks_of_the_page():
-    page = (source / "docs" / "guides" / "notebooks.md").read_text(encoding="utf-8")
-    blocks = re.findall(r"^```(python|r)\n(.*?)^```", page, flags=re.M | re.S)
-    assert [language for language, _ in blocks] == ["python", "r", "python"], "three blocks"
-    for language, text in blocks:
+def blocks_of(page):
+    text = (source / "docs" / "guides" / page).read_text(encoding="utf-8")
+    blocks = re.findall(r"^```(python|r)\n(.*?)^```", text, flags=re.M | re.S)
+    assert len(blocks) >= 2, page
+    return blocks
+
+
+def blocks_run():
+    for language, text in blocks_of("notebooks.md") + blocks_of("python.md"):
         with tempfile.TemporaryDirectory() as folder:
             said = run([PYTHON, "-"] if language == "python" else ["Rscript", "-"], folder, text)
             picture = pathlib.Path(folder) / "checks.png"
-            assert "import nines" in text or picture.stat().st_size > 5000, "no picture"
-            assert "import nines" not in text or len(said.splitlines()) == 7, said
+            assert picture.stat().st_size > 5000 if picture.name in text else said, text
+
+
+def blocks_have_the_right_types():
+    with tempfile.TemporaryDirectory() as folder:
+        mypy = ["mypy", "--strict", "--ignore-missing-imports", "--cache-dir", folder, "-c"]
+        for page in ("notebooks.md", "python.md", "sobol.md"):
+            run(mypy + ["".join(text for kind, text in blocks_of(page) if kind == "python")], folder)
+        # The package's types are seen, and not ignored as a missing import.
+        wrong = "import nines; nines.load('x').run(seed='1')  # type: ignore[call-overload]"
+        run(mypy + [wrong], folder)
 
 
 def fits_agree():
@@ -71,6 +84,7 @@ writeLines(out, "r.csv")
                 assert abs(ours / form - 1) < 0.006, (law, ours, form)
 
 
-blocks_of_the_page()
+blocks_run()
+blocks_have_the_right_types()
 fits_agree()
 print("the page and the fits: as they should be")

@@ -1,29 +1,258 @@
 #!/usr/bin/python3
-"""The Python module gives the figures of the command line: python_module_test.py BUILD"""
+"""The Python package gives the figures of the command line: python_module_test.py BUILD
+
+With NINES_LONG, it also needs Dask.
+"""
+import contextlib
 import csv
+import datetime
 import io
+import json
+import math
+import multiprocessing
+import os
 import pathlib
+import pickle
+import signal
 import subprocess
 import sys
+import tempfile
+import threading
+import time
+import unittest
+import unittest.mock
 
 STUDIES = pathlib.Path(sys.argv[1]).resolve() / "studies"
 sys.path.insert(0, str(STUDIES / "python"))
 import nines  # noqa: E402
 
+PAIR = """nines: 1
+types:
+  server: {cost: {buy: 1000 USD}, failures: {crash: {mttf: 100d, mttr: 8h}}}
+components:
+  web-[1..2]: {type: server}
+groups: {web: {policy: active_active, members: web-*}}
+services: {shop: {through: web}}
+objectives: {availability: 99.9 %}
+"""
+MTTR = "types.server.failures.crash.mttr"
+HAPROXY = "frontend f\n  bind :80\n  default_backend b\nbackend b\n  server a 10.0.0.1:80 check\n"
 
-def check(name, runs):
-    """Compares all figures of a run, to the last digit."""
-    command = [STUDIES / "nines", "run", name, "--seed", "3", "--table"]
-    printed = subprocess.check_output(command + (["--runs", str(runs)] if runs else []), text=True)
-    expected = list(csv.reader(io.StringIO(printed)))[1:]
-    table = nines.load(name).run(runs=runs, seed=3).table()
-    rows = list(zip(*(table[key] for key in ("subject", "measure", "value", "low", "high"))))
-    assert len(rows) == len(expected) > 15, (len(rows), len(expected))
-    for ours, theirs in zip(rows, expected):
-        numbers = [abs(float(x)) if x else float("inf") for x in theirs[2:]]
-        assert [*ours[:2], *map(abs, ours[2:])] == [*theirs[:2], *numbers], (ours, theirs)
+
+def printed(*arguments):
+    return subprocess.run([STUDIES / "nines", *map(str, arguments)], text=True, check=False,
+                          capture_output=True).stdout
 
 
-check("web-shop-in-use", 1280)
-check("etcd-three", None)
-check("three-of-everything", None)
+def printed_rows(*arguments):
+    rows = list(csv.DictReader(io.StringIO(printed(*arguments))))
+    return [(row["subject"], row["measure"],
+             *(abs(float(row[key] or "inf")) for key in ("value", "low", "high"))) for row in rows]
+
+
+def rows_of(table):
+    return list(zip(table["subject"], table["measure"],
+                    *(map(abs, table[key]) for key in ("value", "low", "high"))))
+
+
+def simulate(topology):
+    return topology.run(precision=0.2, threads=1)
+
+
+def run_study(study):
+    return list(study.run(threads=1)["shop.unavailability"])
+
+
+class InFolder(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
+        self.addCleanup(os.chdir, "/")
+        self.stderr = self.enterContext(contextlib.redirect_stderr(io.StringIO()))
+        pathlib.Path("pair.yaml").write_text(PAIR)
+        self.pair = nines.load(pathlib.Path("pair.yaml"))
+
+
+class SameFigures(InFolder):
+    def test_run(self):
+        for name, options, flags in [("web-shop-in-use", {"runs": 1280}, ["--runs=1280"]),
+                                     ("etcd-three", {"runs": None}, []),
+                                     ("three-of-everything", {"runs": None}, []),
+                                     ("etcd-three", {"precision": 0.02}, ["--precision=2%"])]:
+            rows = rows_of(nines.load(name).run(seed=3, **options).table())
+            self.assertGreater(len(rows), 15)
+            self.assertEqual(rows, printed_rows("run", name, "--seed=3", "--table", *flags))
+        self.assertEqual(self.pair.run().runs, 10_000)
+
+    def test_study_and_store(self):
+        study = nines.Study(self.pair, {"id": ["a", "b"], MTTR: [3600, "2h"]}, precision=0.2)
+        results = study.run(store="python.db")
+        pathlib.Path("s.yaml").write_text(
+            "nines-study: 1\ntopology: pair.yaml\nprecision: 20 %\n"
+            f"factors: {{repair: {{path: {MTTR}, values: [1h, 2h]}}}}\n")
+        printed("study", "run", "s.yaml")
+        expected = printed_rows("study", "export", "s.db", "--table")
+        self.assertEqual(rows_of(nines.Store("python.db").estimates()), expected)
+        columns = ["shop.unavailability" + end for end in ("", ".low", ".high")]
+        for table in (results, nines.Store("s.db").resume(), nines.Study.load("s.yaml").run()):
+            self.assertEqual(list(zip(*(table[name] for name in columns))),
+                             [row[2:] for row in expected if row[1] == "unavailability"])
+        self.assertEqual([list(results[name]) for name in ("id", "finished")],
+                         [["a", "b"], [True, True]])
+        self.assertEqual(nines.Store("s.db").status(),
+                         json.loads(printed("study", "status", "s.db", "--json")))
+        self.assertEqual(nines.Store("s.db").topology(2).solve(),
+                         self.pair.change({MTTR: 7200}).solve())
+        for shard in (1, 2):
+            printed("study", "run", "s.yaml", f"--shard={shard}/2", f"--store={shard}.db")
+        self.assertEqual(rows_of(nines.Store.merge("m.db", ["1.db", "2.db"]).estimates()), expected)
+
+    def test_compare(self):
+        slow = self.pair.change({MTTR: "20h"})
+        pathlib.Path("pair-2.yaml").write_text(slow.text)
+        report = nines.compare(self.pair, slow, runs=6400, confidence=0.9, check=True)
+        self.assertEqual(report, json.loads(printed("compare", "pair.yaml", "pair-2.yaml", "--json",
+                                                    "--runs=6400", "--confidence=90%")))
+        self.assertEqual(report.exit_code, 1)
+        self.assertIn("difference:unavailability", list(report.table()["measure"]))
+
+    def test_plan(self):
+        report = nines.plan(self.pair, seed=2)
+        self.assertEqual(os.listdir(), ["pair.yaml"])
+        self.assertEqual(report, json.loads(printed("plan", "pair.yaml", "--seed=2", "--json",
+                                                    "--output=chosen.yaml")))
+        self.assertEqual(report.chosen.text, pathlib.Path("chosen.yaml").read_text())
+
+    def test_import_and_review(self):
+        pathlib.Path("haproxy.cfg").write_text(HAPROXY)
+        self.assertEqual(nines.import_config("haproxy.cfg").text, printed("import", "haproxy.cfg"))
+        self.assertEqual(nines.review("pair.yaml", set={MTTR: "3d"}),
+                         json.loads(printed("review", "pair.yaml", f"--set={MTTR}=3d", "--json")))
+
+    def test_fit(self):
+        ages = [210, 380, 95, 640, 720, 450]
+        pathlib.Path("table.csv").write_text("age_days\n" + "\n".join(map(str, ages)))
+        report = nines.fit({"age_days": ages})
+        self.assertEqual(report["text"], printed("fit", "table.csv"))
+        fits = {fit["family"]: fit for fit in report["fits"][0]["distributions"]}
+        self.assertAlmostEqual(fits["exponential"]["mean_s"]["value"] / 86400, sum(ages) / 6, 3)
+        incidents = {"host": ["a", "b"], "start": ["2025-03-01 10:00", "2025-07-01 10:00"],
+                     "end": ["2025-03-01 11:00", "2025-07-01 13:00"]}
+        report = nines.fit(incidents, components=2, since="2025-01-01", until="2026-01-01")
+        self.assertTrue(report["failure_mode"]["mttf"].startswith("365d"), report)
+
+
+class Package(InFolder):
+    def test_version(self):
+        self.assertEqual(nines.__version__, printed("--version").split()[1])
+
+    def test_plain_numbers_are_in_si_units(self):
+        numbers = {"types.server.failures": {"crash": {"mttf": 864e4, "mttr": 3600}},
+                   "groups.web.min_healthy": 2.0, "objectives.availability": 0.99}
+        texts = {MTTR: "1h", "groups.web.min_healthy": "2", "objectives.availability": "99 %"}
+        self.assertEqual(*(rows_of(self.pair.change(values).run(640).table())
+                           for values in (numbers, texts)))
+
+    def test_a_pickled_topology_keeps_its_changes_and_data_files(self):
+        os.mkdir("models")
+        pathlib.Path("times.csv").write_text("hours\n1\n2\n9\n")
+        pathlib.Path("models/own.yaml").write_text(
+            PAIR.replace("mttr: 8h", "time_to_repair: empirical(file=../times.csv)"))
+        topology = nines.load("models/own.yaml").change({"groups.web.min_healthy": 2})
+        os.remove("times.csv")
+        result = topology.run(640, outcomes=True)
+        for copy in (pickle.loads(pickle.dumps(topology)).run(640, outcomes=True),
+                     pickle.loads(pickle.dumps(result))):
+            self.assertEqual(rows_of(copy.table()), rows_of(result.table()))
+            self.assertEqual(*(list(r.outcomes("shop")["downtime_s"]) for r in (copy, result)))
+        self.assertEqual(run_study(nines.Study(topology, runs=640)),
+                         [pickle.loads(pickle.dumps(result["shop"]["unavailability"])).value])
+
+    def test_the_text_of_each_changed_example_is_that_topology(self):
+        for name in [entry["name"] for entry in json.loads(printed("list", "--json"))]:
+            pathlib.Path("changed.yaml").write_text(nines.load(name).change({}).text)
+            self.assertEqual(*(sorted(printed("validate", path, "--write").splitlines())
+                               for path in ("changed.yaml", name)), name)
+
+    def test_processes_give_the_figures_of_one(self):
+        designs = [self.pair.change({MTTR: hours * 3600}) for hours in (1, 4, 16)]
+        studies = [nines.Study(design, precision=0.2) for design in designs]
+        expected = [rows_of(simulate(design).table()) for design in designs]
+        with multiprocessing.get_context("spawn").Pool(2) as pool:
+            self.assertEqual([rows_of(r.table()) for r in pool.map(simulate, designs)], expected)
+            self.assertEqual(pool.map(run_study, studies), list(map(run_study, studies)))
+        if os.environ.get("NINES_LONG"):
+            import dask
+            results = dask.compute(*map(dask.delayed(simulate), designs), scheduler="processes")
+            self.assertEqual([rows_of(result.table()) for result in results], expected)
+
+    def test_rows_keep_their_places_without_pandas(self):
+        with unittest.mock.patch.dict(sys.modules, pandas=None):
+            results = nines.Study(self.pair, [[60], [math.nan], [-1], [60]], columns=[MTTR],
+                                  method="solve").run()
+        self.assertIs(type(results), dict)
+        self.assertEqual(list(map(bool, results["problem"])), [False, True, True, False])
+        self.assertAlmostEqual(results["shop.unavailability"][3] * (1 + 864e4 / 60) ** 2, 1)
+
+    def test_tables_of_any_shape_give_the_same_designs(self):
+        def solved(designs, **keys):
+            return run_study(nines.Study(self.pair, designs, method="solve", **keys))
+
+        expected = solved({MTTR: [60, 120]})
+        choices = {"repair": {"choices": {1: {MTTR: 60}, "None": {MTTR: 120}}}}
+        self.assertEqual([solved({MTTR: {7: 60, 9: 120}}), solved([{MTTR: 60}, {MTTR: 120}]),
+                          solved([60, 120], columns=[MTTR]),
+                          solved({"other": [1, 2], MTTR: [60, 120]}, columns=[MTTR]),
+                          solved({MTTR: [datetime.timedelta(minutes=m) for m in (1, 2)]}),
+                          solved({"repair": [1.0, "None"]}, factors=choices)], [expected] * 6)
+        self.assertRaisesRegex(ValueError, "a value for each row", solved, {MTTR: "100"})
+
+    def test_a_time_limit_or_a_shard_is_no_error(self):
+        study = nines.Study(self.pair, runs=10**8, objectives={"availability": 0.999})
+        self.assertEqual(list(study.run(time_limit=0.5, threads=1)["finished"]), [False])
+        self.assertIsNone(nines.Study(self.pair, runs=64).run("1.db", shard="1/2"))
+
+    def test_errors_are_exceptions(self):
+        with self.assertRaisesRegex(ValueError, "column 'typo' is neither"):
+            nines.Study(self.pair, {MTTR: [1], "typo": [1]}).run()
+        with self.assertRaisesRegex(ValueError, "did you mean '--runs'"):
+            nines.compare("pair.yaml", "pair.yaml", rnus=64)
+
+    def test_text_stays_text_in_a_notebook(self):
+        topology = self.pair.change({"title": "<script>"})
+        for shown in (topology, nines.Report({"<script>": ["<script>"]}), topology.run(64)):
+            self.assertNotIn("<script>", shown._repr_html_())
+
+
+class Interruption(InFolder):
+    def interrupted(self, call):
+        """Sends Ctrl-C from a thread, which shows that the call lets other threads run."""
+        def interrupt_after_progress():
+            deadline = time.monotonic() + 120
+            while not any(c in "123456789" for c in self.stderr.getvalue()):
+                assert time.monotonic() < deadline, "no progress was shown"
+                time.sleep(0.05)
+            os.kill(os.getpid(), signal.SIGINT)
+
+        self.addCleanup(signal.signal, signal.SIGINT,
+                        signal.signal(signal.SIGINT, signal.default_int_handler))
+        threading.Thread(target=interrupt_after_progress, daemon=True).start()
+        with unittest.mock.patch.dict(os.environ, NINES_PROGRESS="always"), \
+                self.assertRaises(nines.Interrupted) as caught:
+            call()
+        return caught.exception.partial
+
+    def test_a_run_keeps_its_results(self):
+        self.assertGreater(self.interrupted(lambda: self.pair.run(10**9, threads=1)).runs, 0)
+
+    def test_a_study_keeps_its_results(self):
+        study = nines.Study(self.pair, {MTTR: [60, 120]}, runs=10**8)
+        partial = self.interrupted(lambda: study.run(store="s.db", threads=1))
+        self.assertEqual(list(partial["finished"]), [False, False])
+        self.assertGreater(partial["runs"][0], 0)
+        self.assertEqual(list(nines.Store("s.db").results()["runs"]), list(partial["runs"]))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])

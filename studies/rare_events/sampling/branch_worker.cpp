@@ -144,15 +144,14 @@ class RareEventBlockWorker final : public BlockWorker {
 
   bool run_pilot(PilotPhase phase, BranchBudgetAllocator& allocator, BranchPlan& plan,
                  const std::atomic<bool>& cancelled) {
-    const auto [first_run, cpu_budget_us, max_cpu_us] = phase;
+    const auto [first_run, cpu_budget_us, max_cpu_us, max_runs] = phase;
     max_cpu_us_ = max_cpu_us;
     ledger_.on_failure_set_found = [&](std::size_t impact_index, const CutSet& elements) {
       plan.failure_sets.add(impact_index, elements);
     };
     allocator_ = &allocator;
     for (std::uint32_t i = 0;
-         i < kMaxPilotRuns &&
-         ns_to_us(total_cpu_ns() - trunks_.front().nested_cpu_ns) < cpu_budget_us;
+         i < max_runs && ns_to_us(total_cpu_ns() - trunks_.front().nested_cpu_ns) < cpu_budget_us;
          ++i) {
       const std::uint64_t cpu_before_ns = trunk_cpu_ns();
       if (!simulate_run(first_run + i, cancelled)) break;

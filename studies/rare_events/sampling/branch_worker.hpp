@@ -35,6 +35,7 @@ struct PilotPhase {
   std::uint32_t first_run = 0;
   double cpu_budget_us = 0.0;  ///< no run begins after this
   double max_cpu_us = kNever;  ///< see `plan_branches_within`
+  std::uint32_t max_runs = kMaxPilotRuns;
 };
 
 /// Simulates pilot runs for `allocator`. Adds the failure sets and excursions that occur to `plan`.

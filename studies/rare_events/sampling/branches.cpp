@@ -110,7 +110,51 @@ void copy_branch_counts(const BranchPlan& known, BranchPlan& plan) {
   }
 }
 
+void add_failure_sets(const System& system, const Campaign& campaign, const Topology* topology,
+                      const std::atomic<bool>& cancelled, BranchPlan& plan) {
+  FailureSets& sets = plan.failure_sets;
+  if (topology != nullptr) add_structural_cut_sets(*topology, system, campaign, cancelled, sets);
+  plan.undiscovered_outage_share =
+      search_for_failure_sets(system, plan.sources, campaign.seed, cancelled, sets);
+  search_by_fault_injection(system, plan.sources, topology, campaign.seed, cancelled, sets);
+  if (topology != nullptr)
+    search_each_part(system, plan.sources, *topology, campaign, cancelled, sets);
+}
+
+/// The search meets the sets of a mode as often as the mode is down. It speeds up all failures, so
+/// a factor that all modes share does not matter.
+bool would_find_the_same(const BranchPlan& findings, const BranchPlan& plan) {
+  constexpr double kMaxSpreadOfFactors = 100.0;
+  const std::vector<ForcibleFailure>& modes = plan.failure_sets.modes();
+  const std::vector<ForcibleFailure>& searched = findings.failure_sets.modes();
+  if (plan.sources.impairment_type_count() != findings.sources.impairment_type_count() ||
+      !std::ranges::equal(modes, searched, {}, &ForcibleFailure::impairment_type,
+                          &ForcibleFailure::impairment_type))
+    return false;
+  double least = kNever;
+  double most = 0.0;
+  for (std::size_t m = 0; m < modes.size(); ++m) {
+    const double factor =
+        modes[m].rate_per_s * plan.failure_sets.impaired_time_s(modes[m]) /
+        (searched[m].rate_per_s * findings.failure_sets.impaired_time_s(searched[m]));
+    if (!(factor > 0 && factor < kNever)) return false;
+    least = std::min(least, factor);
+    most = std::max(most, factor);
+  }
+  return most <= kMaxSpreadOfFactors * least;
+}
+
 }  // namespace
+
+std::shared_ptr<const BranchPlan> find_failure_sets(const System& system, const Campaign& campaign,
+                                                    const Topology& topology,
+                                                    const std::atomic<bool>& cancelled) {
+  if (!has_exact_lifetime_cdfs(*system.model)) return nullptr;
+  const RareEventSourceList sources(system);
+  auto plan = std::make_shared<BranchPlan>(BranchPlan{sources, FailureSets(system, sources)});
+  add_failure_sets(system, campaign, &topology, cancelled, *plan);
+  return plan;
+}
 
 bool can_sample_rare_events(const System& system, const Campaign& campaign) {
   return is_horizon_compatible_with_calendar(system, campaign) &&
@@ -127,28 +171,27 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
 
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
-                                                const std::atomic<bool>& cancelled) {
-  return plan_branches_within(kNever, system, campaign, warm_up, topology, cancelled)
+                                                const std::atomic<bool>& cancelled,
+                                                const BranchPlan* findings) {
+  return plan_branches_within(kNever, system, campaign, warm_up, topology, cancelled, findings)
       .value_or(nullptr);
 }
 
 std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
     double max_cpu_s, const System& system, const Campaign& campaign, const WarmUp& warm_up,
-    const Topology* topology, const std::atomic<bool>& cancelled) {
+    const Topology* topology, const std::atomic<bool>& cancelled, const BranchPlan* findings) {
   if (!can_sample_rare_events(system, campaign)) return nullptr;
   const RareEventSourceList sources(system);
   // If everything happens on a schedule, there is no rare event to force.
   if (sources.pre_disruption_failure_sources().size() == sources.size()) return nullptr;
   BranchPlan plan{sources, FailureSets(system, sources)};
-  if (topology != nullptr)
-    add_structural_cut_sets(*topology, system, campaign, cancelled, plan.failure_sets);
-  plan.undiscovered_outage_share =
-      search_for_failure_sets(system, sources, campaign.seed, cancelled, plan.failure_sets);
-  search_by_fault_injection(system, sources, topology, campaign.seed, cancelled, plan.failure_sets);
-  if (topology != nullptr) {
-    search_each_part(system, sources, *topology, campaign, cancelled, plan.failure_sets);
-    plan.equal_parts = EqualParts(*topology, system);
+  if (findings != nullptr && would_find_the_same(*findings, plan)) {
+    plan.failure_sets.copy_findings_from(system, findings->failure_sets);
+    plan.undiscovered_outage_share = findings->undiscovered_outage_share;
+  } else {
+    add_failure_sets(system, campaign, topology, cancelled, plan);
   }
+  if (topology != nullptr) plan.equal_parts = EqualParts(*topology, system);
   add_rules_and_initial_allocation(system, campaign, warm_up, cancelled, plan);
   add_sets_with_lasting_states(system, *plan.usual_states, campaign.seed, cancelled,
                                plan.failure_sets);
@@ -161,10 +204,13 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
     return nullptr;
   BranchBudgetAllocator allocator(system, campaign, sources, plan.rules);
   std::uint32_t first_run = kFirstBranchPilotRunNumber;
+  // A coarse precision needs about three blocks, and the pilot should not take longer than they do.
+  const bool is_coarse = campaign.skips_minimum_work && campaign.has_brief_rare_event_sampling;
+  const std::uint32_t max_pilot_runs = is_coarse ? kRunsPerBlock : kMaxPilotRuns;
   for (const double cpu_budget_us : {kFirstPilotCpuBudget_us, kSecondPilotCpuBudget_us}) {
     const PilotPhase phase{std::exchange(first_run, first_run + kMaxPilotRuns),
                            (campaign.has_brief_rare_event_sampling ? 0.5 : 1.0) * cpu_budget_us,
-                           1e6 * max_cpu_s};
+                           1e6 * max_cpu_s, max_pilot_runs};
     if (!run_branch_pilot(system, campaign, warm_up, phase, allocator, plan, cancelled))
       return std::nullopt;
     if (cancelled) return nullptr;

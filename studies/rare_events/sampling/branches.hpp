@@ -62,12 +62,19 @@ bool can_sample_rare_events(const System& system, const Campaign& campaign);
 /// all events are scheduled, or there is no multi-failure set, spare stock or rare draw.
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
-                                                const std::atomic<bool>& cancelled);
+                                                const std::atomic<bool>& cancelled,
+                                                const BranchPlan* findings = nullptr);
 /// Like `plan_branches`, but returns nullopt once the pilot has used `max_cpu_s` in steady state,
 /// or a few times as much with a horizon.
 std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
     double max_cpu_s, const System& system, const Campaign& campaign, const WarmUp& warm_up,
-    const Topology* topology, const std::atomic<bool>& cancelled);
+    const Topology* topology, const std::atomic<bool>& cancelled,
+    const BranchPlan* findings = nullptr);
+/// Does only the search of `plan_branches`. As `findings`, the result spares the search of a system
+/// that differs only in its times to failure and repair, if its parts keep roughly their ranks.
+std::shared_ptr<const BranchPlan> find_failure_sets(const System& system, const Campaign& campaign,
+                                                    const Topology& topology,
+                                                    const std::atomic<bool>& cancelled);
 /// Builds a plan from the given failure sets, with no search and no pilot runs.
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 FailureSets sets);

@@ -79,7 +79,7 @@ Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
                          std::size_t max_designs) {
   Comparison comparison;
   for (const EstimatedDesign& design : estimates.designs) {
-    if (design.runs == 0 || comparison.designs.size() == max_designs) continue;
+    if (!design.has_figures() || comparison.designs.size() == max_designs) continue;
     ComparedDesign& compared = comparison.designs.emplace_back();
     compared.name = study.design_label(design.index);
     compared.estimates = design.estimates;

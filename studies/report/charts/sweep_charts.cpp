@@ -80,7 +80,7 @@ class SweepChartBuilder {
       add_heat_map();
     } else if (!study_.factors.empty() &&
                std::ranges::all_of(study_.factors[view_.x_factor].levels, [](const FactorLevel& l) {
-                 return l.numeric_value.has_value();
+                 return l.numeric_value || l.error;
                })) {
       add_curves();
     } else {
@@ -131,11 +131,13 @@ class SweepChartBuilder {
 
   void add_curves() {
     const Factor& factor = study_.factors[view_.x_factor];
-    const std::string& label = factor.levels.back().label;
-    const double first =
-        *std::ranges::min(factor.levels, {}, &FactorLevel::numeric_value).numeric_value;
-    const double last =
-        *std::ranges::max(factor.levels, {}, &FactorLevel::numeric_value).numeric_value;
+    std::map<double, std::string> label_by_value;
+    for (const FactorLevel& l : factor.levels) {
+      if (l.numeric_value) label_by_value[*l.numeric_value] = l.label;
+    }
+    const double first = label_by_value.begin()->first;
+    const double last = label_by_value.rbegin()->first;
+    const std::string& label = label_by_value.rbegin()->second;
     chart().x = {factor.display_name(),
                  label.ends_with('%') ? DisplayUnit::percent
                  : !parse_number(label).value && parse_quantity(label, Dimension::duration).value
@@ -143,7 +145,8 @@ class SweepChartBuilder {
                      : DisplayUnit::number,
                  first > 0 && last > kMinSpanOfLogarithmicAxis * first};
     chart().y = value_axis_;
-    const bool is_scatter = study_.sweep == SweepKind::latin_hypercube;
+    const bool is_scatter =
+        study_.sweep == SweepKind::latin_hypercube || study_.sweep == SweepKind::table;
     chart().subtitle = is_scatter ? i18n_("the other factors vary too") : interval_note();
     std::map<std::size_t, std::multimap<double, std::size_t>> curves;
     const std::size_t stride =

@@ -188,7 +188,7 @@ std::string differences_table_html(const HtmlReportContent& content) {
           significance_text(d));
     }
   }
-  if (rows.empty()) return {};
+  if (rows.empty() || study.solved_form) return {};
   return fmt::format(
       "<h2 id=\"differences\">Differences from design {}</h2>\n"
       "<p class=\"sub\">Downtime {}, using common random numbers: components with the same name "
@@ -254,6 +254,7 @@ std::string provenance_html(const HtmlReportContent& content) {
   add_source("Study file", texts.study_text);
   add_source("Topology file", texts.topology_text);
   add_source("Parts catalogue", texts.catalogue_text);
+  add_source("Table of designs", texts.table_text);
   return out;
 }
 
@@ -270,13 +271,16 @@ std::string report_html(const HtmlReportContent& content) {
       "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" +
       escape_html(title) + "</title>\n<style>" + kReportCss + "</style>\n</head>\n<body>\n<main>\n";
   out += "<h1>" + escape_html(title) + "</h1>\n";
-  out += fmt::format(
-      "<p class=\"sub\">{} design{} of {} · runs of {} · seed {} · {:.4g} % confidence intervals "
-      "(simulation error only)</p>\n",
-      study.designs.size(), is_single ? "" : "s",
-      escape_html(topology.title.empty() ? topology.name : topology.title),
-      format_period(study.campaign.horizon_s), study.campaign.seed,
-      100.0 * study.campaign.confidence);
+  const std::string method =
+      study.solved_form
+          ? study_solution_text(study)
+          : fmt::format(
+                "runs of {} · seed {} · {:.4g} % confidence intervals (simulation error only)",
+                format_period(study.campaign.horizon_s), study.campaign.seed,
+                100.0 * study.campaign.confidence);
+  out += fmt::format("<p class=\"sub\">{} design{} of {} · {}</p>\n", study.designs.size(),
+                     is_single ? "" : "s",
+                     escape_html(topology.title.empty() ? topology.name : topology.title), method);
   for (const SummaryLine& caveat : study_caveats(content.loaded_study, content.estimates)) {
     out += fmt::format("<p class=\"sub\"><strong>{}:</strong> {}.</p>\n", caveat.label,
                        escape_html(caveat.text));

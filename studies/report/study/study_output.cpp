@@ -311,6 +311,12 @@ std::string TextTable::render(const AnsiStyle& style, std::size_t text_columns) 
   return out;
 }
 
+const char* study_solution_text(const Study& study) {
+  return study.solved_form == DistributionForm::memoryless
+             ? "exact steady state, with all times made exponential"
+             : "exact steady state";
+}
+
 std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates) {
   const Study& study = *loaded.study;
   Json json = json_header("study", *loaded.base_topology->topology,
@@ -319,7 +325,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
   json["horizon_s"] = study.campaign.horizon_s;
   json["confidence"] = study.campaign.confidence;
   json["steady_state"] = study.campaign.steady_state;
-  json["uncertainty"] = "simulation error only";
+  json["uncertainty"] = study.solved_form ? "none: solved exactly" : "simulation error only";
   json["complete"] = estimates.is_complete;
   json["factors"] = Json::array();
   for (const Factor& factor : study.factors) {
@@ -338,11 +344,11 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
     if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason.english();
     if (!design.other_simulator_versions.empty())
       entry["simulator"] = design.other_simulator_versions;
-    entry["stopped_by"] = !design.is_complete || !design.invalid_reason.empty() ? Json(nullptr)
-                          : design.stop_reason == StopReason::precision         ? Json("precision")
-                                                                                : Json("runs");
+    entry["stopped_by"] = !design.is_complete || design.runs == 0       ? Json(nullptr)
+                          : design.stop_reason == StopReason::precision ? Json("precision")
+                                                                        : Json("runs");
     add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
-    if (design.runs > 0) add_assumptions_json(entry, design.estimates);
+    if (design.has_figures()) add_assumptions_json(entry, design.estimates);
     add_strict_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
@@ -366,7 +372,10 @@ std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates
       rows.push_back(Row(leading_cells).add(csv_row(f, dataframe_csv, "subject")));
     };
     if (rows.empty()) add({});
-    if (design.runs == 0) continue;
+    // The rows of a table keep their places, since a method such as Sobol's relies on them.
+    if (!design.has_figures() && study.sweep == SweepKind::table)
+      add({"", design.invalid_reason.empty() ? "not_started" : "invalid", {1.0, 1.0, 1.0}});
+    if (!design.has_figures()) continue;
     for (const NamedEstimate& f : rows_to_export(study, design.estimates)) add(f);
     for (const auto& [f, d] : differences_as_named_estimates(design.differences_from_reference,
                                                              design.estimates.rate_basis, "")) {
@@ -390,6 +399,11 @@ std::string study_header_text(const LoadedStudy& loaded, const StudyEstimates& e
   const auto [fewest_runs, most_runs] =
       std::ranges::minmax(valid_designs, {}, &EstimatedDesign::runs);
   std::string out = style.bold(study.title.empty() ? study.name : study.title) + "\n";
+  if (study.solved_form) {
+    return out + style.faint(fmt::format(
+                     "{} of {} · {}\n\n", format_count(estimates.designs.size(), "design"),
+                     loaded.base_topology->topology->name, study_solution_text(study)));
+  }
   out += style.faint(fmt::format(
       "{} of {} · {} runs of {} per design · seed {} · {:.4g} % confidence intervals (simulation "
       "error only)\n\n",
@@ -437,7 +451,7 @@ std::string designs_table_text(const LoadedStudy& loaded, const StudyEstimates& 
       if (s.name != service) continue;
       append(cells, study.reported_measures.empty()
                         ? default_table_cells(scaled, s, columns)
-                        : selected_measure_cells(flatten_estimates(design.estimates),
+                        : selected_measure_cells(rows_to_export(study, design.estimates),
                                                  study.reported_measures, basis, s));
     }
     table.add_row(cells);

@@ -21,6 +21,9 @@ inline constexpr const char* kUndersamplingNote =
 /// Says what the results lack: runs, rare causes, or a check of the assumptions.
 SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& estimates);
 
+/// Says how the designs of a study with `method: solve` were evaluated.
+const char* study_solution_text(const Study& study);
+
 /// Returns reproducible JSON, which does not depend on how the study was split up or resumed.
 std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates);
 /// Returns CSV. `dataframe_csv` selects the standard columns, and adds the levels in SI units.

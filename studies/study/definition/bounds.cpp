@@ -72,4 +72,49 @@ std::vector<EstimateWithBound> estimates_for_bound(const MeasureBound& bound,
   return results;
 }
 
+void read_plan_settings(const Settings& settings, const Topology& base, Study& study,
+                        Diagnostics& diagnostics) {
+  PlanSettings& plan = study.plan_settings;
+  const Settings plan_keys = settings.has("plan") ? settings.map("plan") : Settings{};
+  const double tolerance = plan_keys.number_or("tolerance", 0.05);
+  const auto add_bound = [&](const std::string& measure, double limit, bool is_minimum = false) {
+    plan.bounds.push_back({measure, limit, tolerance * limit, is_minimum});
+  };
+  // The tolerance is relative to 1 - limit, since designs differ in their distance from 100 %.
+  const auto add_min_share_bound = [&](const std::string& measure, double limit) {
+    plan.bounds.push_back({measure, limit, tolerance * (1.0 - limit), true});
+  };
+  for (const Measure* const measure : all_measures()) {
+    const std::string key(measure->key);
+    if (!settings.has("objectives") || !settings.map("objectives").has(key)) continue;
+    const double value = settings.map("objectives").number(key);
+    if (key == "availability") {
+      add_bound("unavailability", 1.0 - value);
+    } else if (measure->more_is_better && measure->kind == Measure::Kind::share) {
+      add_min_share_bound(key, value);
+    } else if (key.starts_with("utilisation") && !plan_keys.is_explicit("tolerance")) {
+      plan.bounds.push_back({key, value, kUtilisationTolerance * value, false});
+    } else {
+      add_bound(key, value, measure->more_is_better);
+    }
+  }
+  add_objective_bounds(base, tolerance, plan.bounds);
+  if (settings.is_explicit("horizon")) plan.horizon_s = settings.number("horizon");
+  if (!study.event_selection.only_experiment_name.empty())
+    plan.horizon_s = study.campaign.horizon_s;
+  plan.relative_tolerance = tolerance;
+  plan.required_share_of_lifetimes =
+      plan_keys.number_or("lifetimes_without_violation", plan.required_share_of_lifetimes);
+  plan.confidence = plan_keys.number_or("confidence", plan.confidence);
+  plan.max_runs_per_design = static_cast<std::uint64_t>(plan_keys.number_or("runs_at_most", 1e7));
+  if (!plan_keys.has("cost_tolerance")) return;
+  plan.cost_tolerance_per_year = plan_keys.number("cost_tolerance") * kYear_s;
+  plan.cost_tolerance_text = plan_keys.at("cost_tolerance").source_text;
+  if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
+  diagnostics.add_error(plan_keys.at("cost_tolerance").value_span,
+                        Message("'cost_tolerance' is \"{}\", but the topology's prices are "
+                                "in {}; expected one currency",
+                                plan.cost_tolerance_text, base.costs.currency));
+}
+
 }  // namespace nines

@@ -15,6 +15,10 @@ inline constexpr double kUtilisationTolerance = 0.005;
 void add_objective_bounds(const Topology& topology, double tolerance,
                           std::vector<MeasureBound>& bounds);
 
+/// Sets `study.plan_settings` from the keys of the study file, and from the objectives of `base`.
+void read_plan_settings(const Settings& settings, const Topology& base, Study& study,
+                        Diagnostics& diagnostics);
+
 /// An estimate, paired with the bound that applies to it.
 struct EstimateWithBound {
   const MeasureBound* bound = nullptr;

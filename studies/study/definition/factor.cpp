@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -42,9 +43,32 @@ std::string unit_suffix(const std::string& text) {
 
 }  // namespace
 
+bool is_reserved_factor_name(const std::string& name) {
+  static const std::set<std::string> reserved_names{
+      "",     "design",  "runs",   "subject",  "measure",       "value",         "low",
+      "high", "verdict", "chosen", "on_front", "cost_per_year", "unavailability"};
+  return reserved_names.contains(name);
+}
+
 std::optional<double> parse_si_value(const std::string& text) {
   const auto number = parse_any_quantity(text);
   return number ? std::optional(number->value) : std::nullopt;
+}
+
+std::string with_unit(const std::string& text, std::string_view unit, const Parameter* key) {
+  const std::optional<double> number = parse_number(text).value;
+  if (!number) return text;
+  if (unit != kSiUnit) return text + std::string(unit);
+  if (key == nullptr) return text;
+  if (key->type == ValueType::distribution || key->type == ValueType::mean_time) return text + "s";
+  if (key->type != ValueType::quantity) return text;
+  if (key->dimension == Dimension::fraction) return fmt::format("{:.15g}%", 100.0 * *number);
+  const auto units = units_of(key->dimension);
+  const auto base = std::ranges::find(units, 1.0, &UnitDefinition::si_factor);
+  // Money has no SI unit, and a currency must not be guessed.
+  const bool is_money =
+      key->dimension == Dimension::money || key->dimension == Dimension::money_rate;
+  return is_money || base == units.end() ? text : text + std::string(base->symbol);
 }
 
 std::string interpolate_value(const LevelRange& range, double position) {

@@ -14,6 +14,8 @@ struct FactorLevel {
   std::vector<DocumentChange> topology_changes;
   std::optional<double> numeric_value;  ///< in SI units; nullopt if the level is not a number
   std::string title = {};               ///< of a choice or a catalogue part; empty if it has none
+  /// Set for a cell of a table that is no value. Only the designs with this level are invalid.
+  std::optional<Diagnostic> error = {};
 
   const std::string& display_name() const { return title.empty() ? label : title; }
 };
@@ -33,6 +35,9 @@ struct Factor {
   const std::string& display_name() const { return title.empty() ? name : title; }
 };
 
+/// A factor's name becomes a column title, so it must differ from the fixed columns.
+bool is_reserved_factor_name(const std::string& name);
+
 /// `value_count` values between `from` and `to`: YAML quantities of one dimension, such as "30d".
 struct LevelRange {
   std::string from;
@@ -48,5 +53,10 @@ std::vector<std::string> expand_range(const LevelRange& range, std::string& prob
 std::string interpolate_value(const LevelRange& range, double position);
 /// Parses a number with any unit, or none, and returns it in SI units; nullopt if it is not one.
 std::optional<double> parse_si_value(const std::string& text);
+
+/// As a unit: seconds, events per second, bytes or a fraction of 1, whichever the key takes.
+inline constexpr std::string_view kSiUnit = "SI";
+/// Adds `unit` to a plain number, and returns any other text unchanged. `key` may be null.
+std::string with_unit(const std::string& text, std::string_view unit, const Parameter* key);
 
 }  // namespace nines

@@ -3,10 +3,19 @@
 #include <algorithm>
 
 #include "models/declarations/title.hpp"
+#include "studies/study/definition/factor.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/range_edits.hpp"
 
 namespace nines {
+namespace {
+
+const Parameter* key_at(const std::string& path, const YamlValue& topology) {
+  const KeyPathMatches found = find_document_paths(topology, path);
+  return found.paths.empty() ? nullptr : found.paths.front().parameter;
+}
+
+}  // namespace
 
 std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
   const YamlValue* const title = owner.find(kTitleKey);
@@ -17,6 +26,35 @@ std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
                           "the title must be a single line without control characters");
   }
   return title->text;
+}
+
+const Parameter* key_of_factor(const YamlValue& factor, const YamlValue& topology) {
+  const YamlValue* const path = factor.find("path");
+  if (path == nullptr) return nullptr;
+  return key_at(path->items.empty() ? path->text : path->items.front().text, topology);
+}
+
+void add_units_to_levels(YamlValue& study, const YamlValue& topology) {
+  const auto factors =
+      std::ranges::find(study.entries, "factors", [](const MapEntry& e) { return e.key.text; });
+  if (factors == study.entries.end()) return;
+  for (MapEntry& factor : factors->value.entries) {
+    const YamlValue* const unit = factor.value.find("unit");
+    if (unit == nullptr) continue;
+    const Parameter* const key = key_of_factor(factor.value, topology);
+    for (auto& [name, levels] : factor.value.entries) {
+      for (YamlValue& level : levels.items) {
+        if (name.text == "values") level.text = with_unit(level.text, unit->text, key);
+      }
+      for (auto& [label, level] : levels.entries) {
+        if (name.text == "range" && label.text != "steps")
+          level.text = with_unit(level.text, unit->text, key);
+        if (name.text != "choices") continue;
+        for (auto& [path, value] : level.entries)
+          value.text = with_unit(value.text, unit->text, key_at(path.text, topology));
+      }
+    }
+  }
 }
 
 std::optional<Tier> tier_named(const LoadResult& base, const std::string& name) {

@@ -63,7 +63,8 @@ class StudyReader {
       read_factors(study);
       read_measures(study);
       read_simulation_settings(study);
-      read_plan_settings(study);
+      read_method(study);
+      read_plan_settings(settings_, *base_topology(), study, diagnostics_);
     }
     if (!diagnostics_.empty() || base_topology() == nullptr) return std::nullopt;
     make_designs(study);
@@ -160,13 +161,9 @@ class StudyReader {
                   table->kind == YamlValue::Kind::map ? "empty" : table->describe()),
           write_hint("{{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
     }
-    // A factor's name becomes a column title, so it must differ from the fixed columns.
-    static const std::set<std::string> reserved_names{
-        "",     "design",  "runs",   "subject",  "measure",       "value",         "low",
-        "high", "verdict", "chosen", "on_front", "cost_per_year", "unavailability"};
     const MapSchema& schema = *find_parameter(study_file_schema(), "factors")->nested_schema;
     for (const MapEntry& entry : table->entries) {
-      if (reserved_names.count(entry.key.text) != 0) {
+      if (is_reserved_factor_name(entry.key.text)) {
         diagnostics_.add_error(entry.key.span,
                                entry.key.text.empty()
                                    ? Message("a factor has no name")
@@ -269,6 +266,8 @@ class StudyReader {
                              Message("'{}' has no effect with 'part' or 'choices'", key));
       return;
     }
+    if (s.has("count") || s.has("part"))
+      diagnostics_.add_ineffective_key_error(s, "unit", "the levels are not quantities");
     if (s.has("of") != s.has("part")) {
       diagnostics_.add_error(
           factor.span,
@@ -554,6 +553,10 @@ class StudyReader {
     if (s.has("precision")) {
       campaign.precision = s.number("precision");
       if (!s.has("runs")) campaign.runs = kMaxRunsPerDesign;
+      campaign.skips_minimum_work = loaded_study_.texts.skips_minimum_work;
+      campaign.has_brief_rare_event_sampling = campaign.skips_minimum_work &&
+                                               campaign.sampling == Sampling::with_rare_events &&
+                                               *campaign.precision >= kCoarsePrecision;
       if (s.has("precision_of"))
         campaign.precision_measure = resolve_measure_key(s.text("precision_of"));
     } else if (s.has("precision_of")) {
@@ -570,6 +573,20 @@ class StudyReader {
     campaign.steady_state = s.boolean("steady_state");
   }
 
+  void read_method(Study& study) {
+    if (!settings_.has("method") || settings_.text("method") != "solve") {
+      return diagnostics_.add_ineffective_key_error(
+          settings_, "memoryless", "the designs are simulated", write_hint("method: solve"));
+    }
+    study.solved_form = settings_.boolean("memoryless") ? DistributionForm::memoryless
+                                                        : DistributionForm::as_written;
+    study.campaign.sampling = Sampling::fixed_run_count;
+    study.campaign.steady_state = true;
+    for (const char* key :
+         {"runs", "precision", "horizon", "confidence", "steady_state", "experiment"})
+      diagnostics_.add_ineffective_key_error(settings_, key, "the steady state is solved exactly");
+  }
+
   void read_event_selection(Study& study) {
     study.event_selection.failures_only = settings_.boolean("failures_only");
     if (!settings_.has("experiment")) return;
@@ -584,51 +601,6 @@ class StudyReader {
                                            "the experiment sets the length of a run");
   }
 
-  void read_plan_settings(Study& study) {
-    PlanSettings& plan = study.plan_settings;
-    const Topology& base = *base_topology();
-    const Settings plan_keys = settings_.has("plan") ? settings_.map("plan") : Settings{};
-    const double tolerance = plan_keys.number_or("tolerance", 0.05);
-    const auto add_bound = [&](const std::string& measure, double limit, bool is_minimum = false) {
-      plan.bounds.push_back({measure, limit, tolerance * limit, is_minimum});
-    };
-    // The tolerance is relative to 1 - limit, since designs differ in their distance from 100 %.
-    const auto add_min_share_bound = [&](const std::string& measure, double limit) {
-      plan.bounds.push_back({measure, limit, tolerance * (1.0 - limit), true});
-    };
-    for (const Measure* const measure : all_measures()) {
-      const std::string key(measure->key);
-      if (!settings_.has("objectives") || !settings_.map("objectives").has(key)) continue;
-      const double value = settings_.map("objectives").number(key);
-      if (key == "availability") {
-        add_bound("unavailability", 1.0 - value);
-      } else if (measure->more_is_better && measure->kind == Measure::Kind::share) {
-        add_min_share_bound(key, value);
-      } else if (key.starts_with("utilisation") && !plan_keys.is_explicit("tolerance")) {
-        plan.bounds.push_back({key, value, kUtilisationTolerance * value, false});
-      } else {
-        add_bound(key, value, measure->more_is_better);
-      }
-    }
-    add_objective_bounds(base, tolerance, plan.bounds);
-    if (settings_.is_explicit("horizon")) plan.horizon_s = settings_.number("horizon");
-    if (!study.event_selection.only_experiment_name.empty())
-      plan.horizon_s = study.campaign.horizon_s;
-    plan.relative_tolerance = tolerance;
-    plan.required_share_of_lifetimes =
-        plan_keys.number_or("lifetimes_without_violation", plan.required_share_of_lifetimes);
-    plan.confidence = plan_keys.number_or("confidence", plan.confidence);
-    plan.max_runs_per_design = static_cast<std::uint64_t>(plan_keys.number_or("runs_at_most", 1e7));
-    if (!plan_keys.has("cost_tolerance")) return;
-    plan.cost_tolerance_per_year = plan_keys.number("cost_tolerance") * kYear_s;
-    plan.cost_tolerance_text = plan_keys.at("cost_tolerance").source_text;
-    if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
-    diagnostics_.add_error(plan_keys.at("cost_tolerance").value_span,
-                           Message("'cost_tolerance' is \"{}\", but the topology's prices are "
-                                   "in {}; expected one currency",
-                                   plan.cost_tolerance_text, base.costs.currency));
-  }
-
   bool is_latin_hypercube() const {
     return settings_.has("sweep") && settings_.chosen_alternative("sweep") == "latin_hypercube";
   }
@@ -638,6 +610,7 @@ class StudyReader {
   }
 
   void make_designs(Study& study) {
+    if (settings_.has("sweep") && settings_.chosen_alternative("sweep") == "table") return;
     const std::size_t factor_count = study.factors.size();
     const auto reject_if_too_many = [&](double designs) {
       if (designs <= static_cast<double>(kMaxDesigns)) return false;

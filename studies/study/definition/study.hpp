@@ -20,7 +20,7 @@
 
 namespace nines {
 
-enum class SweepKind : unsigned char { full_factorial, one_at_a_time, latin_hypercube };
+enum class SweepKind : unsigned char { full_factorial, one_at_a_time, latin_hypercube, table };
 
 /// An objective of `nines plan`: an upper limit on a measure or, if `is_minimum`, a lower limit.
 struct MeasureBound {
@@ -68,6 +68,7 @@ struct StudyDesign {
   /// A design that a search made. Its levels then only describe it.
   std::shared_ptr<const LoadResult> found_topology = {};
   KnownBranchPlan branch_plan = {};  ///< of `found_topology`
+  std::size_t table_line = 0;        ///< its line in the table of designs; 0: there is no table
 };
 
 /// What a search for designs did. Its finalists are the designs of a study; today's is the first.
@@ -105,6 +106,8 @@ struct Study {
   std::vector<StudyDesign> designs;
   std::vector<std::string> reported_measures;  ///< keys of the measures to report; empty: all
   Campaign campaign;                           ///< simulation settings, shared by all designs
+  /// If set, each design is solved as a Markov chain with these distributions, and has no runs.
+  std::optional<DistributionForm> solved_form;
   SimulatedEventFilter event_selection;  ///< simulate failures only, or a single chaos experiment
   PlanSettings plan_settings;
   bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
@@ -127,6 +130,8 @@ struct StudySourceTexts {
   std::string topology_text;
   std::string catalogue_path;  ///< empty if the study has no catalogue
   std::string catalogue_text;
+  std::string table_path;  ///< empty if the study has no table of designs
+  std::string table_text;
   ReferencedDataFiles data_files;  ///< data files that the topology and its designs refer to
   /// In old stores, a design stops once it reaches the target precision, despite sampling warnings.
   bool stops_despite_sampling_warnings = false;
@@ -138,17 +143,22 @@ struct StudySourceTexts {
   bool undersampling_widens_differences = true;
   bool splits_frequent_and_rare_impact = true;  ///< see `Campaign`; likewise false in old stores
   bool has_legacy_assessment = false;           ///< see `Campaign`
+  /// See `Campaign`. False in old stores, also when they are resumed, so that they keep their
+  /// blocks.
+  bool skips_minimum_work = true;
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
 };
 /// The string members of `StudySourceTexts`, with their keys in the store's `study` table.
-inline constexpr std::array<std::pair<const char*, std::string StudySourceTexts::*>, 6>
+inline constexpr std::array<std::pair<const char*, std::string StudySourceTexts::*>, 8>
     kStudyTextKeys{{{"study_path", &StudySourceTexts::study_path},
                     {"study", &StudySourceTexts::study_text},
                     {"topology_path", &StudySourceTexts::topology_path},
                     {"topology", &StudySourceTexts::topology_text},
                     {"catalogue_path", &StudySourceTexts::catalogue_path},
-                    {"catalogue", &StudySourceTexts::catalogue_text}}};
+                    {"catalogue", &StudySourceTexts::catalogue_text},
+                    {"table_path", &StudySourceTexts::table_path},
+                    {"table", &StudySourceTexts::table_text}}};
 
 struct LoadedStudy {
   StudySourceTexts texts;
@@ -158,8 +168,11 @@ struct LoadedStudy {
   std::optional<Study> study = {};               ///< nullopt if there are errors
   std::vector<Diagnostic> diagnostics = {};      ///< errors in the study file
   std::vector<Diagnostic> catalogue_diagnostics = {};
+  std::vector<Diagnostic> table_diagnostics = {};
 };
 
+/// From this precision up, tuning the rare-event sampling in full would take longer than it saves.
+inline constexpr double kCoarsePrecision = 0.05;
 inline constexpr std::size_t kMaxDesigns = 100'000;
 inline constexpr std::uint64_t kMaxRunsPerDesign = kMaxRuns;
 
@@ -169,7 +182,7 @@ LoadedStudy load_study_file(const std::string& path);
 /// Loads a study from texts, and records errors in the result. Does not validate each design; see
 /// `validate_designs`. Pass `base` if the topology is already loaded.
 LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base = {});
-/// Formats all errors of a study, its catalogue and its topology for the user.
+/// Formats all errors of a study, its catalogue, its table and its topology for the user.
 std::string format_study_errors(const LoadedStudy& loaded);
 
 // These three functions fill `study.designs`, one for each `SweepKind`.
@@ -181,6 +194,11 @@ void add_latin_hypercube_designs(Study& study, std::size_t design_count);
 
 /// Applies a design's changes to `base` and loads the result. Errors point into the text of `base`.
 LoadResult load_design_topology(const Study& study, const LoadResult& base, std::size_t design);
+LoadResult load_design_topology(const Study& study, const LoadResult& base,
+                                const StudyDesign& design);
+/// Returns the base topology with the design's numbers of components. Returns nullopt if the design
+/// changes more than these and the times of failure modes, and so may have other cut sets.
+std::optional<StudyDesign> with_base_failure_times(const Study& study, std::size_t design);
 /// Loads a design without removing entries or perturbing inputs, so types and ranges stay intact.
 LoadResult load_design_keeping_removed_entries(const Study& study, const LoadResult& base,
                                                std::size_t design);

@@ -24,7 +24,7 @@ CREATE TABLE file(              -- that the topology and its designs name
 CREATE TABLE design(
   id INTEGER PRIMARY KEY,       -- from 1
   label TEXT NOT NULL,
-  stopped_by TEXT               -- 'runs' or 'precision'; null: it is not done
+  stopped_by TEXT               -- 'runs', 'precision' or 'solved'; null: it is not done
 );
 CREATE TABLE level(
   design INTEGER NOT NULL REFERENCES design(id),

@@ -3,11 +3,11 @@
 // Keys of the table `study`:
 //  - title, seed, shard ("1/1" if not split), and the topology's input_hash.
 //  - version, machine: the release and the host that created the store.
-//  - study, topology, catalogue: the input texts. study_path and the like hold their paths.
+//  - study, topology, catalogue, table: the input texts. study_path and the like hold their paths.
 //  - plan: the seed, only in a store of `nines plan`, whose table `estimate` is empty.
 //  - copies: present if rare-event sampling is allowed.
-//  - precise, differences, "frequent impact": present if that rule of `StudySourceTexts` applies.
-//    A finished store that lacks one is exported without the rule.
+//  - precise, differences, "frequent impact", work: present if that rule of `StudySourceTexts`
+//    applies. A finished store that lacks one is exported without the rule.
 #pragma once
 
 #include <string>

@@ -213,12 +213,16 @@ void Store::add_data_files(const ReferencedDataFiles& files) {
 
 StudySourceTexts Store::study_source_texts() const {
   StudySourceTexts texts;
-  for (const auto& [key, text] : kStudyTextKeys) texts.*text = setting(key);
+  for (const auto& [key, text] : kStudyTextKeys) {
+    const bool is_in_every_release = !std::string_view(key).starts_with("table");
+    texts.*text = is_in_every_release ? setting(key) : find_setting(key).value_or("");
+  }
   texts.stops_despite_sampling_warnings = !find_setting("precise");
   texts.rare_event_sampling_disabled = !find_setting("copies");
   texts.undersampling_widens_differences = find_setting("differences").has_value();
   texts.splits_frequent_and_rare_impact = find_setting("frequent impact").has_value();
   texts.has_legacy_assessment = !find_setting("assessment");
+  texts.skips_minimum_work = find_setting("work").has_value();
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
@@ -261,6 +265,7 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     if (texts.undersampling_widens_differences) set_setting("differences", "widened by warnings");
     if (texts.splits_frequent_and_rare_impact) set_setting("frequent impact", "from plain runs");
     if (!texts.has_legacy_assessment) set_setting("assessment", "with unseen causes");
+    if (texts.skips_minimum_work) set_setting("work", "as the precision needs");
     if (texts.plan_seed ? !texts.rare_event_sampling_disabled
                         : samples_rare_events(study.campaign.sampling)) {
       set_setting("copies", "where outages are rare");

@@ -39,6 +39,8 @@ inline constexpr std::uint32_t kFirstLegacyRareEventBlock = 0x80000000U;
 
 /// Index of the block that repeats plain block 0 with typical values. Its `runs` are 0, too.
 inline constexpr std::uint32_t kFirstTypicalBlock = 0xF0000000U;
+/// Index of the only block of a design that is solved: the output of `solve_into_block`.
+inline constexpr std::uint32_t kSolutionBlock = 0xFE000000U;
 /// Index of the block that holds the output of `serialize_single_events` in place of a summary.
 inline constexpr std::uint32_t kEventTrialBlock = 0xFF000000U;
 

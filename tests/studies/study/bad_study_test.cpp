@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/study/definition/study.hpp"
 #include "tests/support/apply_hint.hpp"
 #include "tests/support/doc_pages.hpp"
@@ -69,10 +70,13 @@ TEST(Docs, ExampleStudiesAreValid) {
   std::size_t study_count = 0;
   for (const fs::path& page : doc_pages()) {
     const TempDir folder;
-    for (const std::string& text : code_blocks(page, "yaml")) {
+    std::vector<std::string> blocks = code_blocks(page, "csv");
+    append(blocks, code_blocks(page, "yaml"));
+    for (const std::string& text : blocks) {
       // A block that begins with "# NAME.yaml" is a file that later studies may refer to.
       const std::string first_line = text.substr(0, text.find('\n'));
-      if (first_line.starts_with("# ") && first_line.ends_with(".yaml"))
+      if (first_line.starts_with("# ") &&
+          (first_line.ends_with(".yaml") || first_line.ends_with(".csv")))
         std::ofstream(folder / first_line.substr(2)) << text;
       if (!is_study_yaml(text)) continue;
       const fs::path path = folder / ("shown-" + page.stem().string() + ".yaml");

@@ -507,7 +507,9 @@ std::string to_flow_yaml(const YamlValue& node) {
   return "{" +
          join(node.entries, ", ",
               [](const MapEntry& e) {
-                return yaml_scalar(e.key.text, true) + ": " + to_flow_yaml(e.value);
+                const bool is_omitted = e.value.kind == YamlValue::Kind::null;
+                return yaml_scalar(e.key.text, true) + ": " +
+                       (is_omitted ? "" : to_flow_yaml(e.value));
               }) +
          "}";
 }

@@ -1,0 +1,111 @@
+"""Runs the `nines` program that was built with this package.
+
+A process of its own gives the figures of the command line, leaves the interpreter free, and can be
+started by mpirun. No shell is involved.
+"""
+from __future__ import annotations
+
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from ._progress import StatusLine
+
+ERASE_LINE = b"\r\x1b[K"  # the program prints it before each status, and before a message
+USAGE_ERROR, BAD_INPUT, COULD_NOT_FINISH = 2, 3, 4
+SECONDS = re.compile(r"horizon|time_limit|.*_s")
+FRACTIONS = re.compile(r"precision|confidence|check|tolerance|.*availability.*")
+
+
+@dataclass
+class Outcome:
+    output: str
+    exit_code: int
+    was_interrupted: bool
+
+
+def program_path() -> Path:
+    package = Path(__file__).parent
+    # A wheel holds the program. Otherwise the package is in PREFIX/lib/python*/*-packages.
+    for path in (package / "nines", package / "../../../../bin/nines"):
+        if path.is_file():
+            return path.resolve()
+    raise RuntimeError(f"the program `nines` is not installed with {package}; reinstall nines")
+
+
+def main() -> None:
+    """The `nines` command of a wheel."""
+    for number in (signal.SIGPIPE, signal.SIGXFSZ):  # Python ignores them, and exec would keep that
+        signal.signal(number, signal.SIG_DFL)
+    os.execv(program_path(), [str(program_path()), *sys.argv[1:]])
+
+
+def with_unit(name: str, value: Any) -> Any:
+    """Returns a plain number as the text with a unit that the option or key `name` takes."""
+    if name in ("objectives", "plan"):
+        return {key: with_unit(key, item) for key, item in value.items()}
+    if isinstance(value, (str, bool)):
+        return value
+    if FRACTIONS.fullmatch(name):
+        return f"{100 * float(value):.15g}%"
+    return f"{float(value)!r}s" if SECONDS.fullmatch(name) else value
+
+
+def to_flags(options: Mapping[str, Any]) -> list[str]:
+    """Turns no_rare_events=True, runs=64 and set={"a": 1} into the options of a command."""
+    flags = []
+    for name, value in options.items():
+        flag = "--" + name.replace("_", "-")
+        if value is True:
+            flags.append(flag)
+        elif isinstance(value, Mapping):
+            flags += [f"{flag}={key}={item}" for key, item in value.items()]
+        elif isinstance(value, (list, tuple)):
+            flags += [f"{flag}={item}" for item in value]
+        elif value is not None and value is not False:
+            flags.append(f"{flag}={with_unit(name, value)}")
+    return flags
+
+
+def run(arguments: Sequence[str], launcher: Sequence[str] = ()) -> Outcome:
+    """Runs a command to its end. Ctrl-C asks it to stop and write what it has."""
+    status = StatusLine()
+    received: list[bytes] = [b""]  # standard error, split at ERASE_LINE
+    was_interrupted = False
+    # In a session of its own, the program gets Ctrl-C once, from here. A second signal kills it.
+    with tempfile.TemporaryFile() as output, subprocess.Popen(
+            [*launcher, str(program_path()), *arguments], stdin=subprocess.DEVNULL, stdout=output,
+            stderr=subprocess.PIPE, env={**os.environ, "NINES_PROGRESS": "always"},
+            start_new_session=True) as process:
+        assert process.stderr is not None
+        while process.returncode is None:
+            try:
+                while chunk := os.read(process.stderr.fileno(), 65536):
+                    *whole, last = (received.pop() + chunk).split(ERASE_LINE)
+                    received += [piece for piece in whole if b"\n" in piece] + [last]
+                    status.show("" if b"\n" in last else last.decode(errors="replace"))
+                process.wait()
+            except BaseException as error:
+                process.send_signal(signal.SIGINT)
+                if was_interrupted or not isinstance(error, KeyboardInterrupt):
+                    raise
+                was_interrupted = True
+        status.clear()
+        output.seek(0)
+        text = output.read().decode(errors="replace")
+    messages = b"".join(piece for piece in received if b"\n" in piece).decode(errors="replace")
+    ran_out_of_time = process.returncode == COULD_NOT_FINISH and any(
+        argument.startswith("--time-limit") for argument in arguments)
+    # After a failed check, there is output despite the exit code.
+    if process.returncode != 0 and not (text or was_interrupted or ran_out_of_time):
+        kind = ValueError if process.returncode in (USAGE_ERROR, BAD_INPUT) else RuntimeError
+        raise kind(messages.strip() or f"nines ended with exit code {process.returncode}")
+    print(messages, end="", file=sys.stderr)
+    return Outcome(text, process.returncode, was_interrupted)
