@@ -22,6 +22,7 @@
 #include "studies/study/definition/factor.hpp"
 #include "studies/study/solved_design.hpp"
 #include "studies/version/version.hpp"
+#include "topologies/document/write.hpp"
 #include "topologies/editing/text/document_edit.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/loading/load.hpp"
@@ -169,9 +170,10 @@ struct PyResults {
     for (const auto& [subject, measure, e] : estimates)
       rows.append(py::make_tuple(subject, measure, e.value, e.low, e.high));
     py::list outcomes;
-    for (const ServiceRunTotals& o : per_run_outcomes)
+    for (const ServiceRunTotals& o : per_run_outcomes) {
       outcomes.append(py::make_tuple(o.run_index, o.service_index, o.downtime_s, o.outage_count,
                                      o.longest_outage_s, o.failed_requests));
+    }
     return py::make_tuple(runs, rows, service_names, outcomes, verdicts, assumed);
   }
   static PyResults unpickled(const py::tuple& state) {
@@ -227,9 +229,9 @@ struct PyResults {
 
 class PyTopology {
  public:
-  /// `changed_text` is the document, if it is no longer the text that was read.
-  explicit PyTopology(LoadResult loaded, std::string changed_text = {})
-      : loaded_(std::move(loaded)), changed_text_(std::move(changed_text)) {
+  /// `changes` are the arguments of each `with_changes` since the text was read.
+  explicit PyTopology(LoadResult loaded, py::tuple changes = py::tuple())
+      : loaded_(std::move(loaded)), changes_(std::move(changes)) {
     if (!loaded_.topology)
       throw std::invalid_argument(format_diagnostics(loaded_.errors_or_warnings(), loaded_.source));
   }
@@ -239,8 +241,17 @@ class PyTopology {
     return format_diagnostics(loaded_.errors_or_warnings(), loaded_.source);
   }
 
-  const std::string& text() const {
-    return changed_text_.empty() ? loaded_.source.text() : changed_text_;
+  std::string text() const {
+    if (changes_.empty()) return loaded_.source.text();
+    std::string text = join(loaded_.root.entries, "", [](const MapEntry& entry) {
+      return fmt::format(
+          "{}: {}\n", entry.key.text,
+          entry.value.kind == YamlValue::Kind::null ? "" : to_flow_yaml(entry.value));
+    });
+    // A change of one member splits its range, and the text of the pieces would spread them anew.
+    const LoadResult reread = load_topology(loaded_.source.path(), text, loaded_.data_files);
+    if (reread.topology && reread.topology->input_hash == topology().input_hash) return text;
+    return to_expanded_yaml_text(topology(), loaded_.data_files);
   }
   py::dict data_files() const {
     py::dict files;
@@ -262,15 +273,18 @@ class PyTopology {
 
   /// Includes the data files, since the process that unpickles it may be on another machine.
   py::tuple pickled() const {
-    return py::make_tuple(loaded_.source.path(), text(), loaded_.data_files.directory,
-                          data_files());
+    return py::make_tuple(loaded_.source.path(), loaded_.source.text(),
+                          loaded_.data_files.directory, data_files(), changes_);
   }
   static PyTopology unpickled(const py::tuple& state) {
     ReferencedDataFiles files(state[2].cast<std::string>());
     for (auto& [name, content] : state[3].cast<std::map<std::string, std::string>>())
       files.contents[name] = std::make_shared<const std::string>(std::move(content));
-    return PyTopology(load_topology(state[0].cast<std::string>(), state[1].cast<std::string>(),
-                                    std::move(files)));
+    PyTopology topology(load_topology(state[0].cast<std::string>(), state[1].cast<std::string>(),
+                                      std::move(files)));
+    for (const py::handle& values : state[4])
+      topology = topology.with_changes(values.cast<py::dict>());
+    return topology;
   }
 
   PyTopology with_changes(const py::dict& values) const {
@@ -286,13 +300,9 @@ class PyTopology {
         add_si_units(value, path.keys, root);
       }
     }
-    std::string text = join(root.entries, "", [](const MapEntry& entry) {
-      return fmt::format(
-          "{}: {}\n", entry.key.text,
-          entry.value.kind == YamlValue::Kind::null ? "" : to_flow_yaml(entry.value));
-    });
+    const py::object copy = py::module_::import("copy").attr("deepcopy")(values);
     return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.data_files),
-                      std::move(text));
+                      changes_ + py::make_tuple(copy));
   }
 
   /// `Fixed` says how a given number of runs is simulated.
@@ -359,6 +369,9 @@ class PyTopology {
     py::dict result;
     for (const auto& [subject, measure, e] : figures)
       result.attr("setdefault")(subject, py::dict())[py::str(measure)] = e.value;
+    for (const CompiledGroup& group : topology().system(form).groups) {
+      if (group.has_measures()) result.attr("setdefault")(group.name, py::dict());
+    }
     return result;
   }
 
@@ -396,7 +409,7 @@ class PyTopology {
 
  private:
   LoadResult loaded_;
-  std::string changed_text_;
+  py::tuple changes_;
 };
 
 void define_results(const py::module_& m) {

@@ -241,9 +241,10 @@ void DesignResultAccumulator::apply_stopping_rule() {
 
 Assessment DesignResultAccumulator::assessment(
     EstimateDetail detail, std::optional<CampaignOutcome> rare_cause_check) const {
-  if (solution_block_.merged > 0)
+  if (solution_block_.merged > 0) {
     return assess_solved_block(*compiled_design_->topology,
                                unmerged_blocks_.at(kSolutionBlock).serialized_summary);
+  }
   Campaign campaign = compiled_design_->campaign;
   // A design that a plan has only screened is judged like any other plain runs.
   if (!has_started_rare_event_check_ && !outcome_.needs_rare_cause_check &&

@@ -30,10 +30,11 @@ std::vector<NamedEstimate> solve_steady_state(const LazilyCompiledTopology& topo
                                               DistributionForm form,
                                               const std::atomic<bool>& interrupted) {
   const System& system = topology.system(form);
-  if (!is_time_homogeneous(system))
+  if (!is_time_homogeneous(system)) {
     throw std::invalid_argument(
         "not applicable: the topology depends on the clock or calendar; simulate it, or use "
         "memoryless");
+  }
   const ExactSolution exact = solve_exact(
       system, {.interchangeable_sets = find_interchangeable_components(topology, system),
                .avoid_lumping_if_small = true,

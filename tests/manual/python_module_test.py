@@ -169,6 +169,14 @@ class Package(InFolder):
         self.assertEqual(run_study(nines.Study(topology, runs=640)),
                          [pickle.loads(pickle.dumps(result["shop"]["unavailability"])).value])
 
+    def test_a_change_of_one_member_moves_no_other_to_another_rack(self):
+        topology = nines.read(
+            PAIR.replace("[1..2]: {", "[1..4]: {domain: {spread: rack-*}, ") +
+            'domains: {"rack-[1..2]": {failures: {power: {mttf: 1y, mttr: 1h}}}}'
+        ).change({"web-1.title": "first"})
+        for copy in (pickle.loads(pickle.dumps(topology)), nines.read(topology.text)):
+            self.assertEqual(copy.cuts(), topology.cuts())
+
     def test_the_text_of_each_changed_example_is_that_topology(self):
         for name in [entry["name"] for entry in json.loads(printed("list", "--json"))]:
             pathlib.Path("changed.yaml").write_text(nines.load(name).change({}).text)

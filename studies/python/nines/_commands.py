@@ -1,6 +1,6 @@
 """The commands compare, plan, review, import and fit.
 
-Each takes the command's options as keywords: `runs=640` for `--runs 640`, `no_rare_events=True` for
+Each takes the command's options as keywords: `seed=2` for `--seed 2`, `no_rare_events=True` for
 a flag, and a list or a dict for an option that may be repeated.
 """
 from __future__ import annotations

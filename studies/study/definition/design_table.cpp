@@ -167,9 +167,10 @@ std::size_t DesignTable::use_given_names(const CsvTable& csv, const YamlValue& n
     first.push_back(spelled_as_in(given, std::string(cell.text)));
   if (first == given) return 1;
   bool is_numbering = first.size() > 1;
-  for (std::size_t c = 0; c < first.size(); ++c)
+  for (std::size_t c = 0; c < first.size(); ++c) {
     is_numbering =
         is_numbering && (first[c] == std::to_string(c) || first[c] == fmt::format("V{}", c + 1));
+  }
   if (is_numbering || (first.size() == given.size() && std::ranges::is_permutation(first, given))) {
     of_table_.add_error(csv.cell(0, 0).span,
                         "this row looks like a header, but 'columns' gives other names",
@@ -236,13 +237,15 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
     }
   }
   for (const MapEntry& factor : factors_.entries) {
-    if (!seen.contains(factor.key.text))
+    if (!seen.contains(factor.key.text)) {
       of_study_.add_error(factor.key.span,
                           Message("the table has no column '{}'", factor.key.text));
+    }
     for (const char* key : {"values", "range"}) {
-      if (const YamlValue* const levels = factor.value.find(key))
+      if (const YamlValue* const levels = factor.value.find(key)) {
         of_study_.add_error(levels->span,
                             Message("'{}' has no effect: the table gives the levels", key));
+      }
     }
   }
 }
