@@ -304,9 +304,9 @@ bool is_time_homogeneous(const System& system) {
 
 std::optional<ExactSolution> solve_if_quick(const Topology& topology, const System& system,
                                             std::optional<double> horizon_s) {
-  constexpr std::size_t kMaxComponents = 40;
+  constexpr std::size_t kMaxQuickComponents = 40;
   constexpr std::size_t kMaxStates = 2'000;
-  if (system.components.size() > kMaxComponents || !is_time_homogeneous(system))
+  if (system.components.size() > kMaxQuickComponents || !is_time_homogeneous(system))
     return std::nullopt;
   ExactSolverOptions request;
   request.horizon_s = horizon_s;

@@ -27,7 +27,10 @@ void add_lifetime_runs(const System& system, const Campaign& campaign, Assessmen
   if (campaign.sampling == Sampling::fixed_run_count || campaign.time_limit_s ||
       std::ranges::none_of(assessment.services, &ServiceEstimates::is_never_repaired))
     return;
-  Campaign pilot{.runs = kRunsPerBlock, .horizon_s = campaign.horizon_s, .seed = campaign.seed};
+  Campaign pilot;
+  pilot.runs = kRunsPerBlock;
+  pilot.horizon_s = campaign.horizon_s;
+  pilot.seed = campaign.seed;
   pilot.threads = campaign.threads;
   pilot.confidence = campaign.confidence;
   pilot.distribution_form = campaign.distribution_form;

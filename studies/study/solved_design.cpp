@@ -35,10 +35,11 @@ std::vector<NamedEstimate> solve_steady_state(const LazilyCompiledTopology& topo
         "not applicable: the topology depends on the clock or calendar; simulate it, or use "
         "memoryless");
   }
-  const ExactSolution exact = solve_exact(
-      system, {.interchangeable_sets = find_interchangeable_components(topology, system),
-               .avoid_lumping_if_small = true,
-               .interrupted = &interrupted});
+  ExactSolverOptions options;
+  options.interchangeable_sets = find_interchangeable_components(topology, system);
+  options.avoid_lumping_if_small = true;
+  options.interrupted = &interrupted;
+  const ExactSolution exact = solve_exact(system, options);
   std::vector<NamedEstimate> figures;
   const auto add = [&](const auto& measures, const auto& subject) {
     for (const auto& measure : measures) {
