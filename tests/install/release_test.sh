@@ -124,7 +124,7 @@ install_packages() {
 }
 
 echo "== the wheel"
-install_packages python3-minimal
+install_packages python3
 expected=$("$program" run checkout --runs 640 --table | grep ^shop,downtime_per_year_s, | cut -d, -f3)
 bare PYTHONPATH=wheel python3 -c "import nines
 actual = nines.load('checkout').run(runs=640)['shop']['downtime_per_year_s'].value
