@@ -163,7 +163,8 @@ int execute_export(const StoreCommandOptions& options) {
       designs, store, {},
       options.recompute ? FinishedEstimates::recomputed : FinishedEstimates::as_saved);
   const bool is_csv = options.output.csv || options.output.dataframe_csv;
-  if (is_csv || !estimates.is_complete) {
+  if (is_csv || !estimates.is_complete ||
+      loaded.study->solved_form == DistributionForm::memoryless) {
     for (const report::SummaryLine& caveat : report::study_caveats(loaded, estimates))
       report::print_stderr("{}: {}\n", caveat.label, caveat.text);
   }

@@ -248,7 +248,8 @@ class PyTopology {
           "{}: {}\n", entry.key.text,
           entry.value.kind == YamlValue::Kind::null ? "" : to_flow_yaml(entry.value));
     });
-    // A change of one member splits its range, and the text of the pieces would spread them anew.
+    // Changing one member splits its name range. If that text is read again, `spread` restarts in
+    // each piece, and members move to other domains. The expanded text names every domain.
     const LoadResult reread = load_topology(loaded_.source.path(), text, loaded_.data_files);
     if (reread.topology && reread.topology->input_hash == topology().input_hash) return text;
     return to_expanded_yaml_text(topology(), loaded_.data_files);
@@ -322,6 +323,8 @@ class PyTopology {
         throw std::invalid_argument(fmt::format("there is no measure '{}'", precision_of));
       if (!runs) campaign.sampling = Sampling::with_rare_events;
       campaign.runs = runs.value_or(kMaxRuns);
+    } else if (precision_of != campaign.precision_measure) {
+      throw std::invalid_argument("precision_of has no effect without precision");
     }
     campaign.horizon_s = to_si_value(horizon, Dimension::duration, "horizon");
     campaign.seed = seed;

@@ -222,6 +222,8 @@ class Package(InFolder):
         self.assertIsNone(nines.Study(self.pair, runs=64).run("1.db", shard="1/2"))
 
     def test_errors_are_exceptions(self):
+        with self.assertRaisesRegex(ValueError, "no effect without precision"):
+            self.pair.run(precision_of="outages_per_year")
         with self.assertRaisesRegex(ValueError, "column 'typo' is neither"):
             nines.Study(self.pair, {MTTR: [1], "typo": [1]}).run()
         with self.assertRaisesRegex(ValueError, "did you mean '--runs'"):

@@ -41,7 +41,10 @@ class Study:
                 name: {"unit": "SI", **factor} if {"path", "choices"} & set(factor) else factor
                 for name, factor in factors.items()}
         self._table_file = None
-        table: dict[str, Any] = {"file": "designs.csv", **({} if id is None else {"id": id})}
+        table: dict[str, Any] = {"file": "designs.csv"}
+        if id is not None:  # the index is written without its name
+            table["id"] = [name for name in ([id] if isinstance(id, str) else id)
+                           if name not in getattr(self._index, "names", [])]
         if isinstance(designs, (str, os.PathLike)):
             self._table_file = os.path.abspath(designs)
             table.update({} if columns is None else {"columns": columns})

@@ -84,6 +84,12 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                      std::ranges::count(designs, false, &EstimatedDesign::is_complete), total),
          SummaryTone::warning});
   }
+  if (loaded.study->solved_form == DistributionForm::memoryless) {
+    lines.push_back({"Warning",
+                     "`memoryless` made all times exponential, so the figures are not exact for "
+                     "the topology as written",
+                     SummaryTone::warning});
+  }
   const auto lacking = std::ranges::count_if(designs, needs_rare_event_sampling);
   if (lacking > 0 && !samples_rare_events(loaded.study->campaign.sampling) &&
       loaded.study->event_selection.only_experiment_name.empty()) {

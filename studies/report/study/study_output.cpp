@@ -325,7 +325,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
   json["horizon_s"] = study.campaign.horizon_s;
   json["confidence"] = study.campaign.confidence;
   json["steady_state"] = study.campaign.steady_state;
-  json["uncertainty"] = study.solved_form ? "none: solved exactly" : "simulation error only";
+  json["uncertainty"] = study.solved_form ? study_solution_text(study) : "simulation error only";
   json["complete"] = estimates.is_complete;
   json["factors"] = Json::array();
   for (const Factor& factor : study.factors) {

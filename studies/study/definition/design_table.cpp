@@ -236,6 +236,15 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
                              : Hint("to copy it to the results, list it under 'id' of the table"));
     }
   }
+  for (const std::string& name : identifiers) {
+    const auto has_name = [&](const Column& c) {
+      return spelled_as_in(identifiers, c.name) == name;
+    };
+    if (std::ranges::none_of(columns_, has_name)) {
+      of_study_.add_error(settings_.find("id")->span,
+                          Message("the table has no column '{}'", name));
+    }
+  }
   for (const MapEntry& factor : factors_.entries) {
     if (!seen.contains(factor.key.text)) {
       of_study_.add_error(factor.key.span,

@@ -72,6 +72,9 @@ class DesignTable(unittest.TestCase):
         self.assertAlmostEqual(downtime(designs[1])["value"] / exact(2, 2), 1)
         designs = self.run_table(table, factors="", settings="method: solve\nmemoryless: true")
         self.assertAlmostEqual(downtime(designs[0])["value"] / exact(2, 2), 1)
+        for form in ("--json", "--csv"):
+            self.assertIn("made all times exponential",
+                          nines("study", "export", "s.db", form).stderr)
 
     def test_tables_as_programs_write_them_give_the_same_designs(self):
         expected = [design["estimates"] for design in self.run_table(CLEAN)]
@@ -98,6 +101,7 @@ class DesignTable(unittest.TestCase):
                 ("1,2\n3,4\n", "", "d.csv:1:1: error: no column names a factor"),
                 ("repair time,servers\n1,2\n1,5,2\n", "", "d.csv:3:1: error: the row has 3 cells"),
                 ("repair time;servers\n1.200;2\n", "", "d.csv:2:1: error: '1.200' is ambiguous"),
+                (CLEAN, ", id: sample", "the table has no column 'sample'"),
                 ("repair time,servers\n", "", "the table has 0 designs"),
                 ("Samples,\n1.5,2\n", names, "d.csv:1:1: error: the row has 1 cells"),
                 ("0,1\n1.5,2\n", names, "this row looks like a header"),
