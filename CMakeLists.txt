@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(nines VERSION 0.4.0 LANGUAGES CXX)
+project(nines VERSION 0.5.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 11)
   message(FATAL_ERROR "GCC ${CMAKE_CXX_COMPILER_VERSION} is too old; nines is tested from GCC 12 on")

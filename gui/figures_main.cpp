@@ -73,7 +73,7 @@ CampaignResult rebuild_run_result(const EstimatedDesign& design,
   std::uint64_t next_check_blocks = 1;
   store.for_each_block(static_cast<std::uint32_t>(design.index), [&](const SerializedBlockResult&
                                                                          block) {
-    if (block.block_index >= kFirstLegacyRareEventBlock) return;
+    if (block.runs == 0) return;
     replayed.add_block(block);
     if (replayed.merged_block_count() < next_check_blocks &&
         replayed.merged_block_count() != merged.merged_block_count())

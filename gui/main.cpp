@@ -2,6 +2,7 @@
 #include <sys/mman.h>
 
 #include <cstdio>
+#include <functional>
 #include <stdexcept>
 
 #include <QApplication>
@@ -52,10 +53,17 @@ QString resolve_input_path(const QString& name) {
 
 /// Writes the handout and the teacher's notes of a lesson. An empty output path skips that sheet.
 void write_lesson_sheets(const QString& lesson_path, const QString& handout_path,
-                         const QString& notes_path) {
+                         const QString& notes_path, nines::report::Overwrite overwrite) {
   if (is_configuration_path(lesson_path))
     throw std::runtime_error(lesson_path.toStdString() + " is a configuration, not a lesson");
   const nines::Lesson lesson = nines::read_lesson(lesson_path.toStdString());
+  if (handout_path == notes_path)
+    throw nines::report::UsageError("--handout and --notes name the same file");
+  for (const QString& path : {handout_path, notes_path}) {
+    if (path.isEmpty()) continue;
+    nines::report::check_output(path.toStdString(), nines::report::kPicture, overwrite,
+                                nines::input_paths_of(lesson));
+  }
   const nines::report::Language language = nines::report::detect_language(lesson);
   QTranslator diagram_translator;
   if (language == nines::report::Language::korean &&
@@ -67,6 +75,22 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
   if (!notes_path.isEmpty()) {
     save_lesson_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
                       notes_path);
+  }
+}
+
+int run_without_window(int& argc, char** argv, const std::function<void()>& work) {
+  if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+  const QApplication app(argc, argv);
+  QApplication::setStyle("Fusion");
+  try {
+    work();
+    return 0;
+  } catch (const nines::report::UsageError& error) {
+    std::fprintf(stderr, "nines-gui: %s\n", error.what());
+    return kUsageExitCode;
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "nines-gui: %s\n", error.what());
+    return kBadInputExitCode;
   }
 }
 
@@ -125,7 +149,8 @@ int main(int argc, char** argv) {
       "handout", "Save the handout for the lesson FILE, as PDF or HTML.", "OUTPUT");
   const QCommandLineOption notes("notes", "Save the teacher's notes for the lesson FILE.",
                                  "OUTPUT");
-  parser.addOptions({help, version, export_option, charts, dark, handout, notes});
+  const QCommandLineOption force("force", "Replace output files that were edited or are your own.");
+  parser.addOptions({help, version, export_option, charts, dark, handout, notes, force});
   QStringList arguments;
   for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
   if (!parser.parse(arguments)) {
@@ -150,23 +175,18 @@ int main(int argc, char** argv) {
     return kUsageExitCode;
   }
   if (parser.isSet(export_option) || writes_sheets) {
-    if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
-    QApplication app(argc, argv);
-    QApplication::setStyle("Fusion");
-    try {
+    const auto overwrite = parser.isSet(force) ? nines::report::Overwrite::forced
+                                               : nines::report::Overwrite::own_output;
+    return run_without_window(argc, argv, [&] {
       if (writes_sheets) {
         write_lesson_sheets(parser.positionalArguments().front(), parser.value(handout),
-                            parser.value(notes));
+                            parser.value(notes), overwrite);
       }
-      if (!parser.isSet(export_option)) return 0;
+      if (!parser.isSet(export_option)) return;
       simulate_and_export_charts(resolve_input_path(parser.value(export_option)),
                                  parser.value(charts),
-                                 parser.isSet(dark) ? dark_theme() : light_theme());
-    } catch (const std::exception& error) {
-      std::fprintf(stderr, "nines-gui: %s\n", error.what());
-      return kBadInputExitCode;
-    }
-    return 0;
+                                 parser.isSet(dark) ? dark_theme() : light_theme(), overwrite);
+    });
   }
   return run_main_window(argc, argv, parser.positionalArguments());
 }

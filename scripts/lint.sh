@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the linters on the whole tree: ./scripts/lint.sh [FILE…]
-# With C++ files as arguments, clang-tidy checks only the translation units that include them.
+# Runs the linters: ./scripts/lint.sh [--all | FILE…]
+# clang-tidy is slow, so by default it checks the C++ files that have changed since the last release.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need run gui python test lint
 
@@ -23,7 +23,14 @@ mypy --strict --no-error-summary --cache-dir=build/mypy "${typed_files[@]}"
 mapfile -t shell_files < <(list_files '*.sh' '*.sbatch' '.ci/*' | grep -vxFf scripts/lint_exempt.txt)
 shellcheck --shell=bash --external-sources "${shell_files[@]}"
 
-if [ $# -gt 0 ]; then cpp_files=("$@"); fi
+# The commit that set this version follows the last release. A shallow clone may not have that one.
+versioned=$(git log -1 --format=%H -G'^project\(nines VERSION' -- CMakeLists.txt)
+if [ $# -gt 0 ]; then
+  [ "$1" = --all ] || cpp_files=("$@")
+elif released=$(git rev-parse --quiet --verify "$versioned^"); then
+  mapfile -t cpp_files < <(git diff --name-only --diff-filter=d "$released" -- '*.cpp' '*.hpp' &&
+    git ls-files --others --exclude-standard -- '*.cpp' '*.hpp')
+fi
 quietly "configuring" cmake -B build/lint -G Ninja -DCMAKE_CXX_COMPILER=clang++ \
   -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_UNIT_SCALE=5 -DNINES_FUZZ=ON \
   -DNINES_WERROR=ON

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on C++ files: lint_cpp.py BUILD_DIRECTORY FILE...
 
-It checks every translation unit of a unity build that includes one of the files, so shared headers
-are parsed once for many files. A file that no unit includes is checked by itself. A unit that
+It checks the files together that a unity build compiles together, so shared headers are parsed
+once for many files. A header that none of them includes is checked by itself. A unit that
 passed is not checked again, in any clone, until its flags, the checks or a file it reads change.
 """
 import hashlib
@@ -44,8 +44,8 @@ def write_includes(source: Path, paths: list[Path]) -> None:
                               for path in paths))
 
 
-def list_sources(build: Path) -> list[tuple[Path, list[str]]]:
-    """Returns the source and flags of each unit of the build, without Qt's generated code.
+def list_sources(build: Path, files: set[Path]) -> list[tuple[Path, list[str]]]:
+    """Returns the source and flags of each unit of the build, with only `files` in it.
 
     The headers of a unit take longer than most tests, so test programs with the same flags share
     units. Each test file has its own namespace.
@@ -54,19 +54,18 @@ def list_sources(build: Path) -> list[tuple[Path, list[str]]]:
     tests: dict[tuple[str, ...], list[Path]] = {}
     for entry in json.loads((build / "compile_commands.json").read_text()):
         source = Path(entry["file"])
-        if not source.exists() or source.name == "mocs_compilation.cpp":
-            continue
         arguments = shlex.split(entry["command"])
         flags = arguments[1:arguments.index("-o")]
         if source.parent.name == "Unity":
-            # Drop sources that only a build generates.
             names = re.findall(r'^#include "(.*)"', source.read_text(), re.MULTILINE)
-            paths = [path for path in map(Path, names) if path.exists()]
+            paths = [path for path in map(Path, names) if path in files]
             if all(path.name.endswith("_test.cpp") for path in paths):
                 tests.setdefault(tuple(flags), []).extend(paths)
                 continue
             source = source.with_suffix(".lint.cpp")
             write_includes(source, paths)
+        elif source not in files:
+            continue
         sources.append((source, flags))
     for test_flags, paths in tests.items():
         paths.sort()
@@ -75,6 +74,13 @@ def list_sources(build: Path) -> list[tuple[Path, list[str]]]:
             write_includes(source, paths[start:start + TESTS_PER_UNIT])
             sources.append((source, list(test_flags)))
     return sources
+
+
+def flags_of_gui_tests(build: Path) -> list[str]:
+    """Returns flags with which any header compiles, because those tests use every library."""
+    entries = json.loads((build / "compile_commands.json").read_text())
+    arguments = shlex.split(next(e["command"] for e in entries if "/gui_tests.dir/" in e["file"]))
+    return arguments[1:arguments.index("-o")]
 
 
 @cache
@@ -112,17 +118,16 @@ def check(unit: Unit) -> bool:
 def main() -> int:
     build, *names = sys.argv[1:]
     files = {Path(name).resolve() for name in names}
-    sources = list_sources(Path(build).resolve())
+    sources = list_sources(Path(build).resolve(), files)
     os.environ["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1"  # see build_resources.cmake
     CACHE.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         units = list(pool.map(lambda source: read_unit(*source), sources))
-        units = [unit for unit in units if files.intersection(unit.inputs)]
         covered = {path for unit in units for path in unit.inputs}
         for number, path in enumerate(sorted(files - covered)):
             source = Path(build).resolve() / f"uncovered_{number}.cpp"
             write_includes(source, [path])
-            units.append(read_unit(source, ["-std=c++20", f"-I{ROOT}"]))
+            units.append(read_unit(source, flags_of_gui_tests(Path(build))))
         pending = [unit for unit in units if not cache_entry(unit).exists()]
         # Start the largest first, so that no core waits at the end.
         pending.sort(key=lambda unit: len(unit.inputs), reverse=True)

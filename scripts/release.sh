@@ -53,7 +53,7 @@ make_archives() {
   for library in $(ldd "$portable/studies/nines" | grep -F "$toolchain" | awk '{print $1}'); do
     cp -L "$toolchain/lib/$library" "$root/lib/nines"
   done
-  cp -r README.md LICENSE docs "$portable/THIRD-PARTY-LICENSES" "$root"
+  cp -r README.md CHANGELOG.md LICENSE docs "$portable/THIRD-PARTY-LICENSES" "$root"
   pack "$root"
 
   mv "$root" "$gui_root"

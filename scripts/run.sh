@@ -22,8 +22,6 @@ fi
 build run "${program#*/}"
 here=$PWD
 if [ "$program" = gui/nines-gui ]; then
-  # For scripts that install the GUI from there. A folder would hold the build of an older release.
-  [ -L build/gui ] || { rm -rf build/gui && ln -s run build/gui; }
   cd "$where"
   exec "$here/build/run/$program" "$@"
 fi

@@ -27,27 +27,6 @@ std::shared_ptr<const LoadedType> compile_or_throw(nines::LoadResult loaded) {
   return std::make_shared<LoadedType>(LoadedType{loaded.topology, std::move(diagnostics)});
 }
 
-Results simulate_with_options(const LazilyCompiledTopology& topology,
-                              const Simulation::Options& options, Sampling sampling) {
-  Campaign campaign = default_campaign(topology);
-  campaign.sampling = sampling;
-  campaign.checks_assumptions = samples_rare_events(sampling);
-  campaign.runs = options.runs;
-  campaign.horizon_s = options.horizon_s;
-  campaign.seed = options.seed;
-  campaign.confidence = options.confidence;
-  campaign.threads = options.threads;
-  campaign.steady_state = options.steady_state;
-  const CampaignResult result = simulate(topology, campaign);
-  Results results;
-  results.runs = result.outcome.summary.runs;
-  for (const NamedEstimate& named : flatten_assessment(result.estimates)) {
-    results.figures[named.service_or_group][named.measure] = {
-        named.estimate.value, named.estimate.low, named.estimate.high};
-  }
-  return results;
-}
-
 }  // namespace
 
 Simulation::Simulation(std::shared_ptr<const Loaded> loaded) : loaded_(std::move(loaded)) {}
@@ -62,11 +41,24 @@ Simulation Simulation::from_text(const std::string& text, const std::string& nam
 const std::string& Simulation::warnings() const { return loaded_->warnings; }
 
 Results Simulation::run(const Options& options) const {
-  return simulate_with_options(*loaded_->topology, options, Sampling::fixed_run_count);
-}
-
-Results Simulation::run_as_needed(const Options& options) const {
-  return simulate_with_options(*loaded_->topology, options, Sampling::as_needed);
+  const LazilyCompiledTopology& topology = *loaded_->topology;
+  Campaign campaign = default_campaign(topology);
+  campaign.sampling = options.runs == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
+  campaign.checks_assumptions = true;
+  if (options.runs != 0) campaign.runs = options.runs;
+  campaign.horizon_s = options.horizon_s;
+  campaign.seed = options.seed;
+  campaign.confidence = options.confidence;
+  campaign.threads = options.threads;
+  campaign.steady_state = options.steady_state;
+  const CampaignResult result = simulate(topology, campaign);
+  Results results;
+  results.runs = result.outcome.summary.runs;
+  for (const NamedEstimate& named : flatten_assessment(result.estimates)) {
+    results.figures[named.service_or_group][named.measure] = {
+        named.estimate.value, named.estimate.low, named.estimate.high};
+  }
+  return results;
 }
 
 const Range& Results::at(const std::string& subject, const std::string& figure) const {

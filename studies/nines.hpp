@@ -39,21 +39,17 @@ class [[gnu::visibility("default")]] Simulation {
   static Simulation from_text(const std::string& text, const std::string& name = "topology");
 
   struct Options {
-    std::uint64_t runs = 10'000;           ///< number of independent runs
+    std::uint64_t runs = 0;                ///< of plain Monte Carlo; 0: as many as needed
     double horizon_s = 365.0 * 24 * 3600;  ///< simulated time of each run
     std::uint64_t seed = 1;                ///< the same seed gives the same results
     double confidence = 0.95;              ///< level of the confidence intervals
     unsigned threads = 0;                  ///< 0: all usable cores
     bool steady_state = false;             ///< false: all components start new
   };
-  /// Simulates exactly `options.runs` runs, as `nines run --runs N` does. Throws
-  /// std::invalid_argument if an option is invalid.
+  /// Does what `nines run` does. Without `options.runs`, it chooses their number and samples rare
+  /// events. Throws std::invalid_argument if an option is invalid.
   Results run(const Options& options) const;
   Results run() const { return run(Options{}); }
-  /// Simulates as `nines run` does by default: up to `options.runs` plain Monte Carlo runs, then
-  /// rare-event sampling. Use it for designs whose outages are too rare for plain Monte Carlo.
-  Results run_as_needed(const Options& options) const;
-  Results run_as_needed() const { return run_as_needed(Options{}); }
 
   /// Returns the warnings that `nines validate` prints, or an empty string.
   const std::string& warnings() const;

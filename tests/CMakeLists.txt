@@ -1,5 +1,5 @@
-# Tests mirror the layers. Each suite has a label: `ctest -L models`. extra_tests.txt lists those
-# that only `scripts/test.sh --full` runs.
+# Tests mirror the layers. Each has the label of its suite, as in `ctest -L models`. The quick tests
+# are those without one of the labels slow, clock, package, software, release and long; see README.md.
 include(GoogleTest)
 # The compiler collects its garbage less often: 5 % less time for 250 MB more.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
@@ -35,14 +35,20 @@ function(script_test name script)
   list(REMOVE_ITEM left ${script})
   set_property(DIRECTORY PROPERTY untaken_tests ${left})
 endfunction()
+function(add_label label)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
+endfunction()
 
-# What scripts/test.sh builds: for the quick tests, for --full, and for --full with sanitizers.
+# What scripts/test.sh builds: for the quick tests, for --full, for --long, and with sanitizers.
 add_custom_target(quick_tests)
 add_custom_target(extra_tests)
 add_dependencies(extra_tests quick_tests nines_library nines_generated_files)
+add_custom_target(long_tests)
+add_dependencies(long_tests extra_tests)
 add_custom_target(sanitized_tests)
 
 # TESTS: paths for `take_tests`. SOURCES: other files.
+# A test whose name begins with SLOW_, CLOCK_ or SOFTWARE_ also gets that label.
 # COST: long ones begin first, so that no core waits for them at the end, and those that wait for
 # servers run beside the longest.
 # AT_ONCE: all tests in one process, where each takes no longer than to start one.
@@ -55,7 +61,7 @@ function(nines_test name)
     add_dependencies(sanitized_tests ${name})
   endif()
   if(ARG_LABEL STREQUAL long)
-    add_dependencies(extra_tests ${name})
+    add_dependencies(long_tests ${name})
   else()
     add_dependencies(quick_tests ${name})
   endif()
@@ -65,7 +71,14 @@ function(nines_test name)
     add_test(NAME ${name} COMMAND ${name} --gtest_brief=1)
     set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABEL}" COST 50)
   else()
-    gtest_discover_tests(${name} DISCOVERY_TIMEOUT 600 PROPERTIES LABELS "${ARG_LABEL}")
+    gtest_discover_tests(${name} DISCOVERY_TIMEOUT 600 TEST_FILTER "-*.SLOW_*:*.CLOCK_*:*.SOFTWARE_*"
+      PROPERTIES LABELS ${ARG_LABEL})
+    foreach(label slow clock software)
+      string(TOUPPER ${label} prefix)
+      # These properties cannot hold a list, but `ctest -L` finds a part of a label.
+      gtest_discover_tests(${name} DISCOVERY_TIMEOUT 600 TEST_FILTER "*.${prefix}_*"
+        PROPERTIES LABELS ${ARG_LABEL}-${label})
+    endforeach()
   endif()
 endfunction()
 
@@ -88,26 +101,20 @@ set_tests_properties(snapshots.results snapshots.results_rest snapshots.commands
   PROPERTIES LABELS reference COST 90)
 set_tests_properties(snapshots.results snapshots.results_rest equivalent_inputs
   PROPERTIES PROCESSORS 2)
+add_label(slow snapshots.results_rest snapshots.commands equivalent_inputs reserved_words)
 if(NINES_GUI)  # some of its scripts drive the window
-  script_test(snapshots.generated_inputs snapshots/generated_inputs.py $<TARGET_FILE:nines>
-    --part sample)
-  script_test(snapshots.generated_inputs_rest snapshots/generated_inputs.py $<TARGET_FILE:nines>
-    --part rest)
-  set_tests_properties(snapshots.generated_inputs snapshots.generated_inputs_rest
-    PROPERTIES LABELS reference COST 300 PROCESSORS 2)
-  set_tests_properties(snapshots.generated_inputs_rest PROPERTIES LABELS long)
+  script_test(generated_inputs snapshots/generated_inputs.py $<TARGET_FILE:nines>)
+  set_tests_properties(generated_inputs PROPERTIES LABELS "reference;slow" COST 300 PROCESSORS 2)
 endif()
 script_test(snapshots.failure_report snapshots/failure_report_test.py $<TARGET_FILE:nines>)
-script_test(mutation.patches_apply mutation/mutation_test.py --check)
 script_test(korean_catalogue studies/report/format/korean_catalogue_test.py)
 set_tests_properties(snapshots.failure_report korean_catalogue PROPERTIES LABELS reference)
-set_tests_properties(mutation.patches_apply PROPERTIES LABELS long)
 # Confidence intervals of generated topologies, against the exact solver.
 file(GLOB grammars CONFIGURE_DEPENDS coverage/*.rules)
 foreach(grammar ${grammars})
   cmake_path(GET grammar STEM name)
   script_test(coverage.${name} coverage/coverage.py $<TARGET_FILE:nines> ${grammar})
-  set_tests_properties(coverage.${name} PROPERTIES LABELS coverage COST 90
+  set_tests_properties(coverage.${name} PROPERTIES LABELS "coverage;slow" COST 90
     PROCESSORS 2)
 endforeach()
 script_test(coverage.regression_check coverage/regression_check_test.py $<TARGET_FILE:nines>)
@@ -118,7 +125,7 @@ script_test(coverage.incidents coverage/incidents_test.py $<TARGET_FILE:nines>)
 script_test(coverage.last_copy coverage/last_copy_test.py $<TARGET_FILE:nines>)
 set_tests_properties(coverage.regression_check coverage.library_precision coverage.large_models
   coverage.coupled_models coverage.incidents coverage.last_copy
-  PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
+  PROPERTIES LABELS "coverage;slow" COST 90 PROCESSORS 2)
 # Chooses the recorded topologies.
 add_executable(nines_choose snapshots/choose.cpp)
 target_link_libraries(nines_choose PRIVATE nines_studies nines_cold)
@@ -126,10 +133,10 @@ target_link_libraries(nines_choose PRIVATE nines_studies nines_cold)
 # The default run of topologies that use the whole language.
 add_executable(nines_generate models/generated/generate.cpp)
 target_link_libraries(nines_generate PRIVATE nines_studies nines_test_paths nines_cold GTest::gtest)
-add_dependencies(extra_tests nines_generate)
+add_dependencies(long_tests nines_generate)
 script_test(default_runs models/generated/default_run_test.py $<TARGET_FILE:nines>
   $<TARGET_FILE:nines_generate>)
-set_tests_properties(default_runs PROPERTIES LABELS coverage COST 90 PROCESSORS 2)
+set_tests_properties(default_runs PROPERTIES LABELS slow COST 90 PROCESSORS 2)
 
 add_executable(nines_agreement agreement/agreement_table.cpp)
 target_link_libraries(nines_agreement PRIVATE nines_studies nines_cold)
@@ -153,8 +160,8 @@ if(NINES_BENCHMARKS)
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
     "--benchmark_filter=small_1_year|${beside_simpy}pair_loop|kind/quorum|/12$|/30$")
-  add_dependencies(extra_tests nines_bench)
-  set_tests_properties(bench_runs PROPERTIES LABELS bench)
+  add_dependencies(long_tests nines_bench)
+  set_tests_properties(bench_runs PROPERTIES LABELS software)
 endif()
 
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.
@@ -193,7 +200,11 @@ nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/stud
 nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
   SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
 script_test(design_table studies/study/design_table_test.py $<TARGET_FILE:nines>)
-set_tests_properties(design_table PROPERTIES LABELS survival)
+script_test(released_stores studies/study/released_stores_test.py $<TARGET_FILE:nines>
+  ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/released)
+set_tests_properties(design_table released_stores PROPERTIES LABELS survival)
+script_test(output_files studies/cli/output_files_test.py $<TARGET_FILE:nines>)
+set_tests_properties(output_files PROPERTIES LABELS cli)
 foreach(suite Plan Outputs Steps Optimum Review)
   script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
@@ -202,6 +213,7 @@ foreach(suite Rules Orders)
   script_test(search.${suite} studies/search/sizing_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
 endforeach()
+add_label(slow search.Plan search.Outputs search.Steps search.Optimum)
 # MPI is optional, so also compile the code that a build without it uses.
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
@@ -215,20 +227,20 @@ add_dependencies(survival_tests nines)
 # A Slurm of one machine, where its daemons are installed and may run.
 script_test(slurm slurm/slurm_test.sh $<TARGET_FILE:nines>
   ${PROJECT_SOURCE_DIR}/docs/guides/slurm ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/kill.yaml)
-set_tests_properties(slurm PROPERTIES LABELS slurm SKIP_RETURN_CODE 77 COST 200)
+set_tests_properties(slurm PROPERTIES LABELS software SKIP_RETURN_CODE 77 COST 200)
 # A HAProxy of its own, beside what `nines import` makes of the same files.
 script_test(haproxy reference/haproxy_test.py
   $<TARGET_FILE:nines>)
-set_tests_properties(haproxy PROPERTIES LABELS reference COST 200)
+set_tests_properties(haproxy PROPERTIES LABELS software COST 200)
 # Lost writes, against a program that follows each write, and against Redis and PostgreSQL.
 script_test(every_write reference/every_write_test.py $<TARGET_FILE:nines>)
-set_tests_properties(every_write PROPERTIES LABELS reference)
+set_tests_properties(every_write PROPERTIES LABELS "reference;slow")
 script_test(real_servers reference/real_data_loss_test.py $<TARGET_FILE:nines>)
-set_tests_properties(real_servers PROPERTIES LABELS servers)
+set_tests_properties(real_servers PROPERTIES LABELS "software;long")
 script_test(real_patroni reference/real_patroni_test.py $<TARGET_FILE:nines>)
-set_tests_properties(real_patroni PROPERTIES LABELS servers)
+set_tests_properties(real_patroni PROPERTIES LABELS "software;long")
 script_test(real_prometheus reference/real_prometheus_test.py $<TARGET_FILE:nines>)
-set_tests_properties(real_prometheus PROPERTIES LABELS servers)
+set_tests_properties(real_prometheus PROPERTIES LABELS "software;long")
 script_test(history studies/fit/history_test.py $<TARGET_FILE:nines>)
 set_tests_properties(history PROPERTIES LABELS experiments)
 # What the scripts do on a machine that installs updates.
@@ -239,25 +251,26 @@ script_test(manual_pages manual/pages_test.py)
 set_tests_properties(packages run_script manual_pages PROPERTIES LABELS install)
 # The files that scripts/release.sh has built.
 script_test(release install/release_test.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
-set_tests_properties(release PROPERTIES LABELS servers)
+set_tests_properties(release PROPERTIES LABELS release)
 # What is installed, without its source.
 script_test(install install/install_test.sh
   ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
-set_tests_properties(install PROPERTIES LABELS install COST 100)
+set_tests_properties(install PROPERTIES LABELS "install;package" COST 100)
 # The page about notebooks, with pandas and R, and the Python module.
 if(TARGET nines_python)
   script_test(notebooks manual/notebooks_test.py
     ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
   script_test(python_module manual/python_module_test.py ${PROJECT_BINARY_DIR})
-  set_tests_properties(notebooks python_module PROPERTIES LABELS install COST 50)
+  set_tests_properties(notebooks PROPERTIES LABELS software COST 50)
+  set_tests_properties(python_module PROPERTIES LABELS install COST 50)
   script_test(sobol manual/sobol_test.py ${PROJECT_BINARY_DIR})
-  set_tests_properties(sobol PROPERTIES LABELS servers)
+  set_tests_properties(sobol PROPERTIES LABELS "software;long")
   add_dependencies(quick_tests nines_python)
 endif()
 
 script_test(fit_against_r reference/fit_test.py
   $<TARGET_FILE:nines>)
-set_tests_properties(fit_against_r PROPERTIES LABELS install)
+set_tests_properties(fit_against_r PROPERTIES LABELS software)
 
 # Every command that the manual shows.
 script_test(manual manual/commands_test.py
@@ -265,7 +278,7 @@ script_test(manual manual/commands_test.py
 set_tests_properties(manual PROPERTIES LABELS install COST 100)
 script_test(workflow manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
-set_tests_properties(workflow PROPERTIES LABELS install)
+set_tests_properties(workflow PROPERTIES LABELS "install;slow")
 nines_test(cli_tests LABEL cli TESTS studies/cli LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests nines)
 
@@ -279,16 +292,17 @@ if(NINES_GUI)
   target_link_libraries(nines_driven PRIVATE nines_driver)
   add_executable(nines_gui_models gui/models_main.cpp)
   target_link_libraries(nines_gui_models PRIVATE nines_driver)
-  add_dependencies(quick_tests nines_gui_models)
+  add_dependencies(long_tests nines_gui_models)
   if(TARGET nines_python)
     script_test(commands_agree coverage/commands_agree_test.py ${PROJECT_BINARY_DIR})
-    set_tests_properties(commands_agree PROPERTIES LABELS coverage COST 90)
+    set_tests_properties(commands_agree PROPERTIES LABELS "coverage;slow" COST 90)
   endif()
   take_tests(sources gui)
   add_executable(gui_tests gui/main.cpp ${sources})
   target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
-  add_dependencies(quick_tests gui_tests nines_driven)
+  add_dependencies(quick_tests gui_tests)
+  add_dependencies(long_tests nines_driven)
   # One process for each suite: a window takes longer to start than most tests to run.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
   foreach(source ${sources})
@@ -306,21 +320,23 @@ if(NINES_GUI)
   script_test(gui.UnderX gui/under_x.sh $<TARGET_FILE:gui_tests>
     --gtest_filter=CanvasEditing.*:InteractivePlayback.*:Robustness.SwitchesToTheDarkThemeAndBack
     --gtest_brief=1)
-  set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" COST 200)
+  set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;unsanitized" COST 200)
   # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
     gui.LessonUi gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
     gui.ConfigurationReview
-    PROPERTIES LABELS "gui;clock" COST 100)
+    PROPERTIES LABELS "gui;unsanitized" COST 100)
+  add_label(slow gui.DesignReview gui.Keyboard gui.LessonCitations gui.PurchasePlanning
+    gui.PurchaseWalkthrough gui.Rendering)
 
   add_dependencies(report_tests nines nines-figures)
 
   if(NINES_BENCHMARKS)
     add_executable(nines_gui_bench bench/gui_bench.cpp)
     target_link_libraries(nines_gui_bench PRIVATE nines_gui nines_cold Qt6::Test)
-    add_dependencies(extra_tests nines_gui_bench)
+    add_dependencies(long_tests nines_gui_bench)
     add_test(NAME gui_bench_runs COMMAND nines_gui_bench 5)
-    set_tests_properties(gui_bench_runs PROPERTIES LABELS bench
+    set_tests_properties(gui_bench_runs PROPERTIES LABELS software
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   endif()
   # Takes the pictures of the documentation: see docs/pictures/shots.sh.

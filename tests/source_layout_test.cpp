@@ -189,7 +189,8 @@ bool may_look_up_keys(const std::string& path) {
       "topologies/(language|document|reading|importing)/.*|topologies/loading/trim\\.cpp"
       "|topologies/editing/text/(alternatives|prices|quick_fixes|replication_edits)\\.cpp"
       "|gui/forms/short_property_form(_groups|_failures)?\\.cpp"
-      "|studies/(study/definition/(study|bounds)|lesson/(read_lesson|homework))\\.cpp");
+      "|studies/(study/definition/(study|bounds|plain_numbers)|lesson/"
+      "(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }
 

@@ -14,6 +14,8 @@ std::string normalize_text(std::string bytes);
 
 /// Replaces each control character with a space, so that `text` is safe in a terminal and in XML.
 std::string without_control_characters(std::string text);
+/// Keeps line breaks, and shows other control characters as U+FFFD, so that no terminal obeys them.
+std::string printable(std::string_view text);
 
 /// Returns `text` in double quotes, escaped for YAML and Graphviz.
 std::string double_quoted(std::string_view text);

@@ -8,12 +8,12 @@
 #include <utility>
 
 #include <QAreaSeries>
+#include <QBuffer>
 #include <QCategoryAxis>
 #include <QChart>
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QCoreApplication>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QGraphicsLayout>
@@ -30,6 +30,7 @@
 #include <QSvgGenerator>
 
 #include "gui/style/formatting.hpp"
+#include "gui/style/saved_file.hpp"
 #include "studies/report/charts/axis.hpp"
 
 namespace nines::gui {
@@ -478,11 +479,11 @@ void save_picture(const QString& path, QSize size, const QString& title,
     throw std::runtime_error(QStringLiteral("%1: %2").arg(path, reason).toStdString());
   };
   const QString extension = QFileInfo(path).suffix().toLower();
-  QFile file(path);
+  QBuffer file;
   if (extension != "png" && extension != "svg" && extension != "pdf") {
     throw_error(Charts::tr("the file name must end in .png, .svg or .pdf"));
   }
-  if (!file.open(QIODevice::WriteOnly)) throw_error(file.errorString());
+  file.open(QIODevice::WriteOnly);
   if (extension == "png") {
     QImage image(2 * size, QImage::Format_ARGB32_Premultiplied);
     image.setDevicePixelRatio(2);
@@ -508,19 +509,12 @@ void save_picture(const QString& path, QSize size, const QString& title,
     QPainter painter(&writer);
     paint(painter);
   }
-  if (!file.flush()) throw_error(file.errorString());
+  confirmed_output(path, report::kPicture).write(file.data().toStdString());
 }
 
 void save_chart(const Chart& chart, const Theme& theme, const QString& path, QSize size) {
-  if (QFileInfo(path).suffix().toLower() == "csv") {
-    QFile file(path);
-    const std::string data = format_chart_csv(chart);
-    if (!file.open(QIODevice::WriteOnly) ||
-        file.write(data.data(), static_cast<qint64>(data.size())) < 0 || !file.flush()) {
-      throw std::runtime_error((path + ": " + file.errorString()).toStdString());
-    }
-    return;
-  }
+  if (QFileInfo(path).suffix().toLower() == "csv")
+    return confirmed_output(path, report::kChartData).write(format_chart_csv(chart));
   save_picture(path, size, QString::fromStdString(chart.title),
                [&](QPainter& painter) { paint_chart(chart, theme, painter, size); });
 }

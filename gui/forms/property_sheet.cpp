@@ -99,17 +99,6 @@ QString format_allowed_range(const Parameter& p) {
   return QStringLiteral("%1 %2").arg(p.min_exclusive ? ">" : "≥", format_bound(p.min));
 }
 
-/// Returns whether to list an unset key. A legacy key is listed only if the element already uses a
-/// legacy form of the same setting; its replacement is listed only if the element does not.
-bool should_list_unset_key(const Parameter& p, const MapSchema& schema, const Settings* settings) {
-  const std::string& current_key = p.replaced_by.empty() ? p.key : p.replaced_by;
-  const bool uses_legacy_key = std::ranges::any_of(schema.parameters, [&](const Parameter& other) {
-    return other.replaced_by == current_key && settings != nullptr &&
-           settings->is_explicit(other.key);
-  });
-  return uses_legacy_key != p.replaced_by.empty();
-}
-
 }  // namespace
 
 QString key_of_row(const QTreeWidgetItem& row) {
@@ -354,7 +343,6 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
       continue;
     if (!p.unimplemented_feature.empty() || p.type == ValueType::positions) continue;
     const KeyPath key_path = path_to_child(path, p.key);
-    if (source_text(key_path).isEmpty() && !should_list_unset_key(p, schema, settings)) continue;
     QTreeWidgetItem* row = add_row(parent, label_of_key(p), {key_path, &p, nullptr});
     for (const int role : {kRowKeyRole, int{Qt::ToolTipRole}})
       row->setData(0, role, to_qstring(p.key));

@@ -324,6 +324,7 @@ void ShortPropertyForm::add_price_rows(const TopologyComponent& component,
         return refuse(
             tr("“%1” is not a price. Type an amount, such as 4000.").arg(to_qstring(typed)));
       }
+      if (const QString problem = ambiguity_of(*price); !problem.isEmpty()) return refuse(problem);
       std::vector<std::string> names{name};
       if (edits_all_in_name_range_ && location.name_range_size > 1 &&
           !is_one_to_many_link(location)) {

@@ -99,6 +99,10 @@ class ShortPropertyForm final : public QScrollArea {
   void add_component_rows(std::size_t component, const YamlEntryLocation& location);
   void add_location_row(const TopologyComponent& component);
   void add_membership_row(std::size_t component);
+  void add_availability_row(const TopologyComponent& component, const KeyPath& path);
+  /// Makes `typed` the only way in which the components at `path` fail without losing data.
+  bool write_availability(EditableYamlText& edit, const KeyPath& path, const std::string& component,
+                          const std::string& typed);
   void add_failure_rows(const TopologyComponent& component, const KeyPath& path);
   void add_group_failure_rows(const TopologyGroup& group);
   /// Returns the members of a group if `path` is a key of theirs in the group's form; else none.
@@ -117,7 +121,10 @@ class ShortPropertyForm final : public QScrollArea {
   /// Called by a `ValueWriter` that leaves the design as it is, because of `problem`.
   bool refuse(const QString& problem);
   void commit_field(QLineEdit& field, const KeyPath& path, const ValueWriter& write);
-  void write_value(KeyPath path, const QString& name, const std::string& value);
+  /// Calls `write` with `path` in the entry of each component that the form stands for.
+  bool edit_selected_entries(EditableYamlText& edit, KeyPath path,
+                             const std::function<bool(const KeyPath&)>& write);
+  void write_value(const KeyPath& path, const QString& name, const std::string& value);
   void apply_form_edit(const QString& description,
                        const std::function<bool(EditableYamlText&)>& edit);
 

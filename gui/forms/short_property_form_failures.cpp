@@ -6,6 +6,9 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/forms/short_property_form.hpp"
 #include "gui/style/formatting.hpp"
@@ -64,6 +67,17 @@ const Settings* find_failure_mode(const TopologyComponent& component, const std:
   return nullptr;
 }
 
+/// Returns the mode that states the component's availability, if all its other modes lose data.
+const FailureSpec* mode_with_whole_availability(const TopologyComponent& component) {
+  const FailureSpec* found = nullptr;
+  for (const FailureSpec& mode : component.failure_modes()) {
+    if (mode.destroys_data.is(true)) continue;
+    if (found != nullptr || !mode.availability) return nullptr;
+    found = &mode;
+  }
+  return found;
+}
+
 }  // namespace
 
 std::vector<std::string> ShortPropertyForm::members_sharing(const KeyPath& path) const {
@@ -105,7 +119,58 @@ void ShortPropertyForm::add_group_failure_rows(const TopologyGroup& group) {
     add_failure_rows(first, {"groups", group.declared_name()});
 }
 
+bool ShortPropertyForm::write_availability(EditableYamlText& edit, const KeyPath& path,
+                                           const std::string& component, const std::string& typed) {
+  if (typed.empty()) return true;
+  // A bare number is a percentage, unless that would be less than 1 %.
+  const double number = parse_number(typed).value.value_or(1.0);
+  const TypedValue value = read_typed_availability(
+      to_qstring(number < 1 ? fmt::format("{:.15g}", 100.0 * number) : typed));
+  if (!value.error.isEmpty()) return refuse(value.error);
+  const TopologyComponent& current = *find_component(document_.displayed_topology(), component);
+  const FailureSpec* const stated = mode_with_whole_availability(current);
+  std::string name = stated != nullptr ? stated->name.name : "outage";
+  while (stated == nullptr && find_failure_mode(current, name) != nullptr) name += "-2";
+  return edit_selected_entries(edit, path, [&](const KeyPath& failures) {
+    const auto below = [&](const KeyPath& keys) {
+      KeyPath longer = failures;
+      append(longer, keys);
+      return longer;
+    };
+    const bool may_inherit = edit.find({failures[0], failures[1], "part"}) != nullptr ||
+                             edit.find({failures[0], failures[1], "type"}) != nullptr;
+    return write_typed_value(edit, below({name, "availability"}), value.text) &&
+           std::ranges::all_of(current.failure_modes(), [&](const FailureSpec& mode) {
+             if (&mode == stated || mode.destroys_data.is(true)) return true;
+             return may_inherit ? edit.set(below({mode.name.name}), "none")
+                                : edit.erase(below({mode.name.name}));
+           });
+  });
+}
+
+void ShortPropertyForm::add_availability_row(const TopologyComponent& component,
+                                             const KeyPath& path) {
+  const FailureSpec* const stated = mode_with_whole_availability(component);
+  const KeyPath failures{path[0], path[1], "failures"};
+  const std::string text = stated != nullptr ? stated->availability.text : "";
+  const bool is_mixed = std::ranges::any_of(members_sharing(failures), [&](const std::string& m) {
+    const FailureSpec* const own =
+        mode_with_whole_availability(*find_component(document_.displayed_topology(), m));
+    return (own != nullptr ? own->availability.text : "") != text;
+  });
+  QLineEdit* const field = make_line_edit(
+      failures, tr("Availability"), is_mixed ? QString() : to_qstring(text), {},
+      [this, failures, name = component.name](EditableYamlText& edit, const std::string& typed) {
+        return write_availability(edit, failures, name, typed);
+      });
+  field->setPlaceholderText(is_mixed                            ? tr("Mixed")
+                            : component.failure_modes().empty() ? tr("e.g. 99.9 %")
+                                                                : tr("replaces the modes below"));
+  add_labelled_row(tr("Availability"), field);
+}
+
 void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
+  add_availability_row(component, path);
   add_section_title(component.failure_modes().empty() ? tr("No failure modes")
                                                       : tr("Failure modes"));
   const int header_row = grid_->rowCount();

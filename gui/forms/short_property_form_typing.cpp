@@ -8,6 +8,7 @@
 #include "gui/forms/short_property_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
+#include "models/mechanisms/failures/failure_modes.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/language/quantity.hpp"
@@ -53,24 +54,36 @@ bool ShortPropertyForm::refuse(const QString& problem) {
   return true;
 }
 
-void ShortPropertyForm::write_value(KeyPath path, const QString& name, const std::string& value) {
+bool ShortPropertyForm::edit_selected_entries(EditableYamlText& edit, KeyPath path,
+                                              const std::function<bool(const KeyPath&)>& write) {
+  if (const std::vector<std::string> members = members_sharing(path); !members.empty()) {
+    return edit_entries_of(edit, members, [&](KeyPath entry) {
+      entry.insert(entry.end(), path.begin() + 2, path.end());
+      return write(entry);
+    });
+  }
   const std::string element = to_utf8(selected_names_.value(0));
-  const auto write = [&](EditableYamlText& edit, const KeyPath& shown) {
-    KeyPath written = shown;
-    written.back() = key_for_value(shown, value);
-    return write_typed_value(edit, written, value) &&
-           (written == shown || erase_value_and_citation(edit, shown));
-  };
+  if (!edits_all_in_name_range_ && split_from_name_range(edit, element))
+    path[1] = to_utf8(display_name(element));
+  return write(path);
+}
+
+void ShortPropertyForm::write_value(const KeyPath& path, const QString& name,
+                                    const std::string& value) {
+  if (key_for_value(path, value) == "afr" &&
+      parse_quantity(value, Dimension::fraction).value > kMaxPlausibleAfr) {
+    refuse(tr("“%1” would be the chance of a failure within a year. Type an availability into its "
+              "own field, or a time such as 3y here.")
+               .arg(to_qstring(value)));
+    return;
+  }
   apply_form_edit(tr("Set %1").arg(name), [&](EditableYamlText& edit) {
-    if (const std::vector<std::string> members = members_sharing(path); !members.empty()) {
-      return edit_entries_of(edit, members, [&](KeyPath entry) {
-        entry.insert(entry.end(), path.begin() + 2, path.end());
-        return write(edit, entry);
-      });
-    }
-    if (!edits_all_in_name_range_ && split_from_name_range(edit, element))
-      path[1] = to_utf8(display_name(element));
-    return write(edit, path);
+    return edit_selected_entries(edit, path, [&](const KeyPath& shown) {
+      KeyPath written = shown;
+      written.back() = key_for_value(shown, value);
+      return write_typed_value(edit, written, value) &&
+             (written == shown || erase_value_and_citation(edit, shown));
+    });
   });
 }
 

@@ -6,9 +6,9 @@
 #include <QTemporaryDir>
 
 #include "gui/style/formatting.hpp"
+#include "gui/style/saved_file.hpp"
 #include "gui/style/typed_values.hpp"
 #include "studies/lesson/grading.hpp"
-#include "studies/report/format/output.hpp"
 #include "topologies/editing/text/prices.hpp"
 
 namespace nines::gui {
@@ -87,6 +87,8 @@ std::optional<report::ExerciseDraft> ExerciseDialog::read_draft() {
     draft.budget = parse_price(to_utf8(typed), currency, "").value_or("");
     if (!draft.budget.ends_with(currency))
       return refuse(budget_, tr("Enter the budget as an amount in %1.").arg(to_qstring(currency)));
+    if (const QString problem = ambiguity_of(draft.budget); !problem.isEmpty())
+      return refuse(budget_, problem);
   }
   if (const QString typed = max_components_->text().trimmed(); !typed.isEmpty()) {
     if (typed.toUShort() == 0)
@@ -104,7 +106,7 @@ void ExerciseDialog::accept() {
       [this, text = report::format_exercise(*draft, design_)](const std::atomic<bool>& cancelled) {
         const QTemporaryDir folder;
         const std::string path = to_utf8(folder.filePath("exercise.yaml"));
-        report::write_output(path, text);
+        report::OutputFile(path, report::kYamlToEdit, report::Overwrite::own_output).write(text);
         const bool is_solved =
             grade_reference_solution(read_lesson(path).steps[0], cancelled).is_correct;
         return BackgroundTask::Completion([this, text, is_solved] {
@@ -119,8 +121,7 @@ void ExerciseDialog::save(const std::string& lesson) {
       QFileDialog::getSaveFileName(this, windowTitle(), "exercise.yaml", tr("Lessons (*.yaml)"));
   if (path.isEmpty()) return;
   try {
-    report::check_output_path(to_utf8(path), {design_.source.path()});
-    report::write_output(to_utf8(path), lesson);
+    confirmed_output(path, report::kYamlToEdit, {design_.source.path()}).write(lesson);
   } catch (const std::exception& error) {
     return show_error(translate_message(message_of(error)));
   }

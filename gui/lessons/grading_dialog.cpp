@@ -7,7 +7,7 @@
 #include <QHeaderView>
 
 #include "gui/style/formatting.hpp"
-#include "studies/report/format/output.hpp"
+#include "gui/style/saved_file.hpp"
 #include "studies/report/lesson/grade_table.hpp"
 
 namespace nines::gui {
@@ -132,7 +132,7 @@ void GradingDialog::export_csv() {
     if (outcome.graded) submissions.push_back(*outcome.graded);
   }
   try {
-    report::write_output(to_utf8(path), report::grades_csv(work_->lesson, submissions));
+    confirmed_output(path, report::kGrades).write(report::grades_csv(work_->lesson, submissions));
     status_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
     status_->setText(translate_message(message_of(error)));

@@ -133,7 +133,7 @@ void LessonFlow::begin_step_action() {
   Q_EMIT show_page_for_action_requested(step.action);
   switch (step.action) {
     case StepAction::simulate:
-      widgets_.results.start_simulation(kLessonRuns, "1y", 1);
+      widgets_.results.start_simulation_of_exactly(kLessonRuns);
       if (widgets_.results.job().state() != SimulationJob::State::idle)
         running_step_action_ = step.action;
       return;

@@ -9,8 +9,8 @@
 
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/saved_file.hpp"
 #include "gui/style/style.hpp"
-#include "studies/report/format/output.hpp"
 
 namespace nines::gui {
 
@@ -104,8 +104,8 @@ void LessonScorePage::save_score_sheet(const QString& path) const {
 }
 
 void LessonScorePage::save_homework(const QString& path) const {
-  report::write_output(to_utf8(path),
-                       format_homework(progress_->lesson, progress_->homework_with_drafts()));
+  confirmed_output(path, report::kYamlToEdit)
+      .write(format_homework(progress_->lesson, progress_->homework_with_drafts()));
 }
 
 QString LessonScorePage::save_answers() {

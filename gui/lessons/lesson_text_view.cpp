@@ -12,7 +12,7 @@
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/format/output.hpp"
+#include "gui/style/saved_file.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
@@ -199,7 +199,7 @@ void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
     device.setTitle(to_qstring(lesson.title));
     print_lesson_sheet(lesson, sheet, device);
   }
-  report::write_output(to_utf8(path), bytes.data().toStdString());
+  confirmed_output(path, report::kPicture).write(bytes.data().toStdString());
 }
 
 }  // namespace nines::gui

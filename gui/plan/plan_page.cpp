@@ -13,9 +13,9 @@
 #include "gui/studies/study_job.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/saved_file.hpp"
 #include "gui/style/style.hpp"
 #include "gui/work/configuration_path.hpp"
-#include "studies/report/format/output.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 #include "topologies/editing/text/alternatives.hpp"
@@ -121,10 +121,12 @@ QLayout* PlanPage::make_toolbar() {
                      &PlanPage::save_study);
   });
   connect(order_button_, &QPushButton::clicked, this, [this] {
+    if (!has_current_result()) return;
     save_with_dialog(tr("Save the order list"), "order.csv", tr("Tables (*.csv)"),
                      &PlanPage::save_order);
   });
   connect(report_button_, &QPushButton::clicked, this, [this] {
+    if (!has_current_result()) return;
     save_with_dialog(tr("Save the report"), "purchase.html", tr("Web pages (*.html)"),
                      &PlanPage::save_report);
   });
@@ -320,6 +322,15 @@ void PlanPage::open_design(std::size_t index) {
       to_qstring(design.topology->name) + QStringLiteral("-%1.yaml").arg(index + 1));
 }
 
+bool PlanPage::has_current_result() {
+  commit_pending_edit();
+  if (!is_result_stale_) return true;
+  QMessageBox::information(
+      this, tr("Find the cheapest"),
+      tr("The inputs have changed since the plan was made. Press Find the cheapest again."));
+  return false;
+}
+
 void PlanPage::save_with_dialog(const QString& title, const QString& default_name,
                                 const QString& filter,
                                 void (PlanPage::*write)(const QString&) const) {
@@ -340,13 +351,13 @@ void PlanPage::save_with_dialog(const QString& title, const QString& default_nam
 
 void PlanPage::save_report(const QString& path) const {
   if (!purchase_analysis_) throw std::runtime_error(to_utf8(tr("There is no result yet.")));
-  report::write_output(to_utf8(path),
-                       report::purchase_html(*purchase_analysis_, ui_language(), ""));
+  confirmed_output(path, report::kPurchaseReport)
+      .write(report::purchase_html(*purchase_analysis_, ui_language(), ""));
 }
 
 void PlanPage::save_order(const QString& path) const {
   if (!purchase_analysis_) throw std::runtime_error(to_utf8(tr("There is no result yet.")));
-  report::write_output(to_utf8(path), report::order_csv(*purchase_analysis_));
+  confirmed_output(path, report::kOrderList).write(report::order_csv(*purchase_analysis_));
 }
 
 void PlanPage::save_study(const QString& path) const {
@@ -358,9 +369,9 @@ void PlanPage::save_study(const QString& path) const {
         to_utf8(tr("That would overwrite the design file. Choose another name.")));
   }
   const QString relative_path = QFileInfo(path).dir().relativeFilePath(document_.path());
-  report::write_output(
-      to_utf8(path),
-      make_study_yaml(document_.load_result(), form_->study_request(), to_utf8(relative_path)));
+  confirmed_output(path, report::kYamlToEdit)
+      .write(
+          make_study_yaml(document_.load_result(), form_->study_request(), to_utf8(relative_path)));
 }
 
 void PlanPage::changeEvent(QEvent* event) {

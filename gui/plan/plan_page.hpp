@@ -71,6 +71,8 @@ class PlanPage final : public QWidget {
   void update_toolbar();
   void update_view();
   void open_design(std::size_t index);
+  /// Tells the user if the inputs have changed, so that no file gets old prices.
+  bool has_current_result();
   void save_with_dialog(const QString& title, const QString& default_name, const QString& filter,
                         void (PlanPage::*write)(const QString&) const);
 

@@ -8,6 +8,7 @@
 
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/typed_values.hpp"
 #include "studies/search/size_ladder.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/long_form.hpp"
@@ -140,7 +141,8 @@ QString PlanSection::edit_design(const QString& description,
   }
   LoadResult edited = load_topology(design.source.path(), trial.text(), design.data_files);
   // The numbers of hosts and disks are what the plan finds, so they must not limit the demand.
-  if (lacks_only_room(edited)) edited = with_enough_room(edited).value_or(edited);
+  if (lacks_only_room(edited))
+    edited = with_enough_room(edited, OwnedModels::stay).value_or(edited);
   if (!edited.topology) return translate_message(edited.errors.front().message);
   document_.replace_text(description, edited.source.text());
   return {};
@@ -148,6 +150,7 @@ QString PlanSection::edit_design(const QString& description,
 
 QString PlanSection::set_design_value(const QString& label, const KeyPath& path,
                                       const std::string& value) {
+  if (QString problem = ambiguity_of(value); !problem.isEmpty()) return problem;
   return edit_design(Planning::tr("Set %1").arg(label), [&](EditableYamlText& edit) {
     return value.empty() ? erase_value_and_citation(edit, path)
                          : set_uncited_value(edit, path, yaml_scalar(value, true));
@@ -164,6 +167,8 @@ PlanField::Spec PlanSection::make_price_spec(
           [this, period, write_price = std::move(write)](const QString& typed) {
             if (typed.isEmpty()) return write_price({});
             const std::optional<std::string> price = parse_price(to_utf8(typed), currency_, period);
+            if (QString problem = ambiguity_of(price.value_or("")); !problem.isEmpty())
+              return problem;
             return price ? write_price(*price)
                          : Planning::tr("“%1” is not an amount in %2. Enter a number, such as 400.")
                                .arg(typed, to_qstring(currency_));

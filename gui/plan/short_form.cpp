@@ -136,10 +136,18 @@ std::vector<QuoteSection::Quote> QuoteSection::list_quotes() const {
   return quotes;
 }
 
+bool QuoteSection::is_placeholder(const Quote& quote) const {
+  const YamlValue* const cost =
+      find_node(document_.load_result().root, path_below(quote.path, {"cost"}));
+  return cost != nullptr && std::ranges::any_of(cost->entries, [&](const MapEntry& price) {
+           return is_placeholder_price(topology(), price.value.span);
+         });
+}
+
 QStringList QuoteSection::row_keys() {
   QStringList keys{QString::number(has_placeholder_prices(topology()))};
   for (const Quote& quote : list_quotes()) {
-    keys << path_text(quote.path);
+    keys << path_text(quote.path) << QString::number(is_placeholder(quote));
     for (const KeyPath& entry : quote.entries) keys << path_text(entry);
   }
   return keys;
@@ -155,6 +163,8 @@ void QuoteSection::add_rows() {
     const int titles = next_row();
     const int row = titles + 1;
     grid().setRowMinimumHeight(titles, scaled_px(3 * kSpacing));
+    if (is_placeholder(quote))
+      add_label(Planning::tr("placeholder"), titles, 0, 1, FontSize::caption);
     add_label(Planning::tr("Price (%1)").arg(to_qstring(currency_)), titles, 1, 1,
               FontSize::caption);
     add_label(Planning::tr("Running cost a month"), titles, 2, 1, FontSize::caption);
@@ -174,12 +184,12 @@ void QuoteSection::add_price_field(const Quote& quote, const std::string& key, i
                                       : Planning::tr("Monthly running cost of %1"))
                             .arg(entry_label(quote.path));
   const auto write = [this, path, label, key, quote](const std::string& price) {
-    const bool was_placeholder = has_placeholder_prices(topology());
     return edit_design(Planning::tr("Set %1").arg(label), [&](EditableYamlText& edit) {
       if (price.empty()) return erase_value_and_citation(edit, path);
       if (!set_uncited_value(edit, path, yaml_scalar(price, true))) return false;
-      // This fails if one citation covers the whole `cost`, which then stays.
-      if (was_placeholder) edit.set(path_below(quote.path, {"cost", kCitationKey, key}), "quote");
+      // Without a citation of its own, the price would inherit `placeholder` again. This fails if
+      // one citation covers the whole `cost`, which then stays.
+      edit.set(path_below(quote.path, {"cost", kCitationKey, key}), "quote");
       return true;
     });
   };

@@ -54,6 +54,7 @@ class QuoteSection final : public ShortFormSection {
     std::vector<KeyPath> entries = {};  ///< those that use it; none for a model that is on offer
   };
   std::vector<Quote> list_quotes() const;
+  bool is_placeholder(const Quote& quote) const;
   void add_price_field(const Quote& quote, const std::string& key, int row, int column);
   void add_owned_field(const Quote& quote, int row);
   void add_size_fields(const Quote& quote);

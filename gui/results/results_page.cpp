@@ -11,8 +11,8 @@
 #include "gui/results/result_summary.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/saved_file.hpp"
 #include "studies/report/charts/result_charts.hpp"
-#include "studies/report/format/output.hpp"
 #include "studies/report/run/run_report.hpp"
 
 namespace nines::gui {
@@ -175,25 +175,36 @@ void ResultsPage::show_view(View view) {
   update_view();
 }
 
-void ResultsPage::start_simulation(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
-  controls_->set_runs_horizon_and_seed(runs, horizon, seed);
-  start_simulation();
+void ResultsPage::start_simulation_of_exactly(std::uint64_t runs) {
+  start_campaign({}, [runs](const Topology& topology) {
+    Campaign campaign = RunControls::default_campaign_of_window(topology);
+    campaign.runs = runs;
+    return campaign;
+  });
 }
 
 void ResultsPage::start_simulation() { start_simulation_of_at_least(0); }
 
 void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
+  start_campaign(controls_->trim_options(), [&](const Topology& topology) {
+    Campaign campaign = controls_->make_campaign(topology);
+    campaign.runs = std::max(campaign.runs, min_runs);
+    if (min_runs > 0 && campaign.sampling == Sampling::as_needed)
+      campaign.sampling = Sampling::with_rare_events;  // do not stop at the usual precision
+    return campaign;
+  });
+}
+
+void ResultsPage::start_campaign(const SimulatedEventFilter& filter,
+                                 const std::function<Campaign(const Topology&)>& make_campaign) {
   if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
     return;
   }
   try {
     const LazilyCompiledTopologyPtr topology =
-        filter_topology_events(document_.validated_topology(), controls_->trim_options());
-    Campaign campaign = controls_->make_campaign(*topology);
-    campaign.runs = std::max(campaign.runs, min_runs);
-    if (min_runs > 0 && campaign.sampling == Sampling::as_needed)
-      campaign.sampling = Sampling::with_rare_events;  // do not stop at the usual precision
+        filter_topology_events(document_.validated_topology(), filter);
+    const Campaign campaign = make_campaign(*topology);
     simulated_topology_hash_ = document_.validated_topology()->input_hash;
     simulated_settings_fingerprint_ = controls_->settings_fingerprint();
     const LoadResult& design = document_.load_result();
@@ -202,8 +213,7 @@ void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
     snapshot_ = {{topology, document_.component_positions()}};
     summaries_ = std::make_shared<BilingualRunSummary>();
     job_.start(topology, campaign,
-               make_summary_callback(summaries_, document_.load_result(), topology,
-                                     controls_->trim_options()));
+               make_summary_callback(summaries_, document_.load_result(), topology, filter));
     show_view(current_view_ == View::exact ? View::summary : current_view_);
   } catch (const std::exception& error) {
     settings_button_->setChecked(true);
@@ -317,13 +327,13 @@ void ResultsPage::save_report(const QString& path) {
   report_task_.start([this, path, snapshot = snapshot_, summary = *snapshot_.summary(),
                       loaded = simulated_design_,
                       language = ui_language()](const std::atomic<bool>&) {
-    report::write_output(to_utf8(path),
-                         report::run_report_html({.topology = loaded->topology,
-                                                  .topology_text = loaded->source.text(),
-                                                  .report = snapshot.report(),
-                                                  .summary = summary,
-                                                  .convergence = snapshot.result->convergence,
-                                                  .language = language}));
+    confirmed_output(path, report::kRunReport)
+        .write(report::run_report_html({.topology = loaded->topology,
+                                        .topology_text = loaded->source.text(),
+                                        .report = snapshot.report(),
+                                        .summary = summary,
+                                        .convergence = snapshot.result->convergence,
+                                        .language = language}));
     return [this, path] { Q_EMIT status_message(tr("Saved %1.").arg(path)); };
   });
 }
@@ -337,13 +347,26 @@ void ResultsPage::save_all_charts(QWidget* dialog_parent) {
   const QString folder =
       QFileDialog::getExistingDirectory(dialog_parent, tr("Folder for charts and data"));
   if (folder.isEmpty()) return;
-  try {
-    for (const Chart& chart : result_charts) {
-      for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
-        save_chart(chart, theme_of(palette()),
-                   folder + "/" + to_qstring(chart.file_stem) + extension);
-      }
+  // The dialog for a folder has not asked about the files in it.
+  std::vector<std::pair<QString, const Chart*>> files;
+  QStringList in_the_way;
+  for (const Chart& chart : result_charts) {
+    for (const QString extension : {".png", ".svg", ".pdf", ".csv"}) {
+      const QString path = folder + "/" + to_qstring(chart.file_stem) + extension;
+      files.emplace_back(path, &chart);
+      if (report::would_replace_work(to_utf8(path),
+                                     extension == ".csv" ? report::kChartData : report::kPicture))
+        in_the_way << QFileInfo(path).fileName();
     }
+  }
+  if (!in_the_way.isEmpty() &&
+      QMessageBox::question(dialog_parent, tr("Save charts"),
+                            tr("Replace these files?") + "\n" + in_the_way.join('\n'),
+                            QMessageBox::Yes | QMessageBox::No,
+                            QMessageBox::No) != QMessageBox::Yes)
+    return;
+  try {
+    for (const auto& [path, chart] : files) save_chart(*chart, theme_of(palette()), path);
     Q_EMIT status_message(tr("Charts saved: %1.").arg(result_charts.size()));
   } catch (const std::exception& error) {
     QMessageBox::warning(dialog_parent, tr("Save charts"), to_qstring(error.what()));

@@ -36,8 +36,9 @@ class ResultsPage final : public QWidget {
   explicit ResultsPage(Document& document, QWidget* parent = nullptr);
 
   void start_simulation();
-  /// Sets the run controls to these values and starts the simulation. Lessons use this.
-  void start_simulation(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
+  /// Simulates so many plain runs. It neither reads nor changes the run controls, as a lesson
+  /// needs.
+  void start_simulation_of_exactly(std::uint64_t runs);
   void solve_markov_chain();
   void show_view(View view);
   /// Shows or hides the toolbar and the buttons of findings, which are hidden while presenting.
@@ -78,6 +79,8 @@ class ResultsPage final : public QWidget {
   QWidget* make_toolbar();
   /// Starts a simulation of at least `min_runs` runs, whatever the run controls say.
   void start_simulation_of_at_least(std::uint64_t min_runs);
+  void start_campaign(const SimulatedEventFilter& filter,
+                      const std::function<Campaign(const Topology&)>& make_campaign);
   void connect_remedies();
   void follow_remedy(const report::Remedy& remedy);
   void on_result(const std::shared_ptr<const CampaignResult>& result, bool is_final);

@@ -103,9 +103,15 @@ void RunControls::changeEvent(QEvent* event) {
 
 void RunControls::set_settings_visible(bool visible) { settings_row_->setVisible(visible); }
 
-Campaign RunControls::make_campaign(const Topology& topology) const {
+Campaign RunControls::default_campaign_of_window(const Topology& topology) {
   Campaign campaign = default_campaign(topology);
   campaign.checks_assumptions = true;
+  campaign.threads = std::max(1U, usable_cores() - 1);  // leaves a core for the GUI thread
+  return campaign;
+}
+
+Campaign RunControls::make_campaign(const Topology& topology) const {
+  Campaign campaign = default_campaign_of_window(topology);
   campaign.sampling =
       run_count_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
   if (run_count_box_->value() != 0)
@@ -126,16 +132,7 @@ Campaign RunControls::make_campaign(const Topology& topology) const {
             .arg(format_duration(*window_s))
             .toStdString());
   }
-  // Leave one core for the GUI thread.
-  campaign.threads = std::max(1U, usable_cores() - 1);
   return campaign;
-}
-
-void RunControls::set_runs_horizon_and_seed(std::uint64_t runs, const QString& horizon,
-                                            std::uint64_t seed) {
-  run_count_box_->setValue(static_cast<int>(runs));
-  horizon_edit_->setText(horizon);
-  seed_box_->setValue(static_cast<int>(seed));
 }
 
 void RunControls::refresh_from_job_state() {

@@ -18,6 +18,7 @@ class RunControls final : public QWidget {
  public:
   RunControls(SimulationJob& job, const DisplayedSimulationResult& snapshot);
 
+  static Campaign default_campaign_of_window(const Topology& topology);
   /// Returns the run count, horizon and seed as set. Throws std::runtime_error on a bad horizon.
   Campaign make_campaign(const Topology& topology) const;
   SimulatedEventFilter trim_options() const {
@@ -25,9 +26,8 @@ class RunControls final : public QWidget {
   }
   /// Returns a string that changes whenever a setting changes that makes a result stale.
   QString settings_fingerprint() const {
-    return horizon_edit_->text() + (failures_only_box_->isChecked() ? " untouched" : "");
+    return horizon_edit_->text() + (failures_only_box_->isChecked() ? " failures only" : "");
   }
-  void set_runs_horizon_and_seed(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
   void set_settings_visible(bool visible);
   void refresh_from_job_state();
 

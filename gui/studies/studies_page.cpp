@@ -15,7 +15,7 @@
 #include "engine/base/text.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/format/output.hpp"
+#include "gui/style/saved_file.hpp"
 #include "studies/study/design_cache.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/document_edit.hpp"
@@ -165,6 +165,10 @@ void StudiesPage::update_toolbar() {
   if (results_) {
     status =
         tr("Designs finished: %1 of %2. Click a point to open its design.").arg(done).arg(total);
+    if (!results_->other_release.empty()) {
+      status += " " + tr("These figures are from nines %1, and may be outdated.")
+                          .arg(to_qstring(results_->other_release));
+    }
     if (results_->shard.count > 1) {
       status += " " + tr("This store holds only shard %1 of %2.")
                           .arg(results_->shard.number)
@@ -329,17 +333,19 @@ void StudiesPage::save_with_dialog(const QString& default_name, const QString& f
 void StudiesPage::save_study(const QString& path) {
   const LoadedStudy& sweep = *job_.own_study();
   const LoadResult& base = *sweep.base_topology;
-  report::check_output_path(to_utf8(path), {sweep.texts.topology_path});
+  const report::OutputFile study_file =
+      confirmed_output(path, report::kYamlToEdit, {sweep.texts.topology_path});
   const QFileInfo file(path);
   QString name = file.completeBaseName() + "-topology.yaml";
   for (int number = 2; file.dir().exists(name); ++number)
     name = file.completeBaseName() + QStringLiteral("-topology-%1.yaml").arg(number);
-  report::write_output(
-      to_utf8(file.dir().filePath(name)),
-      base.data_files.contents.empty() ? base.source.text() : expanded_text_of_variant(base, base));
+  report::OutputFile(to_utf8(file.dir().filePath(name)), report::kYamlToEdit,
+                     report::Overwrite::own_output)
+      .write(base.data_files.contents.empty() ? base.source.text()
+                                              : expanded_text_of_variant(base, base));
   EditableYamlText study(sweep.texts.study_text);
   study.set({"topology"}, yaml_scalar(to_utf8(name), false));
-  report::write_output(to_utf8(path), study.text());
+  study_file.write(study.text());
 }
 
 void StudiesPage::prompt_export() {
@@ -351,9 +357,8 @@ void StudiesPage::prompt_export() {
 }
 
 void StudiesPage::export_results(const QString& path) {
-  report::check_output_path(to_utf8(path), {to_utf8(job_.store_path())});
   if (path.endsWith(".csv", Qt::CaseInsensitive)) {
-    report::write_output(to_utf8(path), report::stored_results_csv(*results_));
+    confirmed_output(path, report::kResultsAsCsv).write(report::stored_results_csv(*results_));
   } else if (!path.endsWith(".db") || job_.own_study() == nullptr || job_.is_running()) {
     return save_chart(shown_chart_.chart, light_theme(), path);
   } else if (QFile store(job_.store_path()); !store.copy(path)) {

@@ -10,6 +10,7 @@
 #include "gui/style/formatting.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/unit_spelling.hpp"
+#include "topologies/loading/warnings.hpp"
 
 namespace nines::gui {
 namespace {
@@ -70,6 +71,16 @@ std::string in_file_notation(const QString& typed) {
   const std::optional<std::string> quantity = read_typed_quantity(typed, Dimension::duration);
   return quantity ? with_time_symbols(*quantity)
                   : read_typed_quantity(typed, Dimension::rate).value_or(to_utf8(typed));
+}
+
+QString ambiguity_of(const std::string& value) {
+  Diagnostics warnings;
+  warn_about_ambiguous_decimal_points({.kind = YamlValue::Kind::scalar, .text = value}, warnings);
+  if (warnings.empty()) return {};
+  return TypedValues::tr(
+             "In “%1”, the dot may separate thousands or decimals. Leave it out, or type another "
+             "number of decimals.")
+      .arg(to_qstring(value));
 }
 
 TypedValue read_typed_availability(const QString& typed) {

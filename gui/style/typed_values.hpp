@@ -22,6 +22,8 @@ std::optional<std::string> read_typed_quantity(const QString& typed, Dimension d
                                                const std::string& default_unit = {});
 /// Returns a duration or a rate in the notation of the file, and any other text as it is.
 std::string in_file_notation(const QString& typed);
+/// Returns why a value such as "9.500 EUR" must be typed again, or "".
+QString ambiguity_of(const std::string& value);
 /// Reads an availability objective. A bare number is a percentage.
 TypedValue read_typed_availability(const QString& typed);
 /// Reads a duration above zero.

@@ -915,6 +915,10 @@
         <source>No single point of failure</source>
         <translation>단일 장애점 없음</translation>
     </message>
+    <message>
+        <source>placeholder</source>
+        <translation>임시 가격</translation>
+    </message>
 </context>
 <context>
     <name>Results</name>
@@ -1617,6 +1621,18 @@
     <message>
         <source>Source: %1</source>
         <translation>출처: %1</translation>
+    </message>
+    <message>
+        <source>Availability</source>
+        <translation>가용성</translation>
+    </message>
+    <message>
+        <source>replaces the modes below</source>
+        <translation>아래 고장 모드를 대체</translation>
+    </message>
+    <message>
+        <source>“%1” would be the chance of a failure within a year. Type an availability into its own field, or a time such as 3y here.</source>
+        <translation>이 값(“%1”)은 1년 안에 고장 날 확률로 읽힙니다. 가용성은 가용성 칸에, 여기에는 3y 같은 시간을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -3501,6 +3517,10 @@
         <source>%1 (misses an objective)</source>
         <translation>%1 (목표 미달)</translation>
     </message>
+    <message>
+        <source>The inputs have changed since the plan was made. Press Find the cheapest again.</source>
+        <translation>계획을 만든 뒤에 입력이 바뀌었습니다. ‘최저 비용 구성 찾기’를 다시 누르세요.</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::PlaybackPanel</name>
@@ -3917,6 +3937,10 @@
     <message>
         <source>Charts saved: %1.</source>
         <translation>차트 %1개를 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Replace these files?</source>
+        <translation>다음 파일을 덮어쓸까요?</translation>
     </message>
 </context>
 <context>
@@ -4435,6 +4459,10 @@
         <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
         <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
     </message>
+    <message>
+        <source>In “%1”, the dot may separate thousands or decimals. Leave it out, or type another number of decimals.</source>
+        <translation>“%1”의 점은 천 단위 구분 기호일 수도, 소수점일 수도 있습니다. 점을 빼거나 소수 자릿수를 바꿔 입력하세요.</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::DiagramView</name>
@@ -4622,6 +4650,10 @@
     <message>
         <source>Discard</source>
         <translation>버리기</translation>
+    </message>
+    <message>
+        <source>These figures are from nines %1, and may be outdated.</source>
+        <translation>nines %1에서 계산한 값이므로 지금과 다를 수 있습니다.</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
+#include "gui/style/saved_file.hpp"
 #include "gui/work/export.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "studies/version/version.hpp"
@@ -378,14 +379,17 @@ void Actions::save_metrics() {
   const QString path = QFileDialog::getSaveFileName(&window_, tr("Save all metrics"), "figures.csv",
                                                     tr("Data (*.csv);;JSON (*.json)"));
   if (path.isEmpty()) return;
-  QFile file(path);
-  const std::string contents =
-      path.endsWith(".json") ? format_result_json(*results.snapshot().diagram_content.topology,
-                                                  *results.result_without_symmetry_averaging())
-                             : format_result_csv(*results.snapshot().diagram_content.topology,
-                                                 *results.result_without_symmetry_averaging());
-  if (!file.open(QIODevice::WriteOnly) || file.write(contents.data(), std::ssize(contents)) < 0)
-    QMessageBox::warning(&window_, tr("Save all metrics"), path + ": " + file.errorString());
+  const Topology& topology = *results.snapshot().diagram_content.topology;
+  const CampaignResult& result = *results.result_without_symmetry_averaging();
+  try {
+    if (path.endsWith(".json", Qt::CaseInsensitive)) {
+      confirmed_output(path, report::kResultsAsJson).write(format_result_json(topology, result));
+    } else {
+      confirmed_output(path, report::kResultsAsCsv).write(format_result_csv(topology, result));
+    }
+  } catch (const std::exception& error) {
+    QMessageBox::warning(&window_, tr("Save all metrics"), translate_message(message_of(error)));
+  }
 }
 
 /// Prints the results if the results page is showing, and the diagram otherwise.

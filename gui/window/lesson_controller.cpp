@@ -10,7 +10,7 @@
 #include "gui/lessons/exercise_dialog.hpp"
 #include "gui/lessons/grading_dialog.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/format/output.hpp"
+#include "gui/style/saved_file.hpp"
 
 namespace nines::gui {
 
@@ -219,7 +219,7 @@ void LessonController::export_lesson_file(
 
 void LessonController::save_as_one_file() {
   const auto write = [](const Lesson& lesson, const QString& path) {
-    report::write_output(to_utf8(path), to_self_contained_yaml(lesson));
+    confirmed_output(path, report::kPackedLesson).write(to_self_contained_yaml(lesson));
   };
   export_lesson_file(tr("Save as one file"), "-packed.yaml", tr("Lessons (*.yaml)"), write);
 }

@@ -37,15 +37,26 @@ void save_diagram(Diagram& diagram, const QString& path, const QString& title) {
   });
 }
 
-void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme) {
+void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme,
+                                report::Overwrite overwrite) {
   const LoadResult loaded = load_or_import_topology(path);
   if (!loaded.topology) throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
   if (!QDir().mkpath(folder)) {
     throw std::runtime_error((folder + ": cannot create the directory").toStdString());
   }
+  const auto check = [&](const QString& file) {
+    report::check_output(to_utf8(file),
+                         file.endsWith(".csv") ? report::kChartData : report::kPicture, overwrite,
+                         {to_utf8(path)});
+  };
+  QStringList diagram_files;
+  for (const char* extension : {".png", ".svg", ".pdf"})
+    check(diagram_files.emplace_back(folder + "/topology" + extension));
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.charted_service_count = SIZE_MAX;
   const CampaignResult result = simulate(*loaded.topology, campaign);
+  // Which charts there are depends on the result. Nothing is written until all names are free.
+  std::vector<std::pair<QString, Chart>> chart_files;
   for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
     const ServiceEstimates& service = result.estimates.services[s];
     QString prefix = folder + "/";
@@ -54,18 +65,17 @@ void simulate_and_export_charts(const QString& path, const QString& folder, cons
     }
     for (const Chart& chart :
          report::make_result_charts(*loaded.topology, result, ui_language(), s)) {
-      for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
-        save_chart(chart, theme, prefix + to_qstring(chart.file_stem) + extension);
-      }
+      for (const char* extension : {".png", ".svg", ".pdf", ".csv"})
+        check(chart_files.emplace_back(prefix + to_qstring(chart.file_stem) + extension, chart)
+                  .first);
     }
   }
+  for (const auto& [file, chart] : chart_files) save_chart(chart, theme, file);
   Diagram diagram;
   diagram.set_theme(theme);
   diagram.set_content(
       {loaded.topology, compute_free_layout_positions(*loaded.topology, loaded.root)});
-  for (const char* extension : {".png", ".svg", ".pdf"}) {
-    save_diagram(diagram, folder + "/topology" + extension, QFileInfo(path).fileName());
-  }
+  for (const QString& file : diagram_files) save_diagram(diagram, file, QFileInfo(path).fileName());
 }
 
 }  // namespace nines::gui

@@ -4,6 +4,7 @@
 #include <QString>
 
 #include "gui/diagram/diagram.hpp"
+#include "studies/report/format/output_file.hpp"
 
 namespace nines::gui {
 
@@ -12,6 +13,7 @@ void save_diagram(Diagram& diagram, const QString& path, const QString& title);
 
 /// Simulates the topology file at `path` as `nines run` does, and writes all charts and the diagram
 /// into `folder`. Needs no display. Throws std::runtime_error.
-void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme);
+void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme,
+                                report::Overwrite overwrite);
 
 }  // namespace nines::gui

@@ -88,11 +88,6 @@ Parameter Parameter::operator_or_load_event() && {
   return std::move(*this);
 }
 
-Parameter Parameter::legacy_alias_of(std::string new_key) && {
-  replaced_by = std::move(new_key);
-  return std::move(*this);
-}
-
 Parameter Parameter::single_name() && {
   takes_single_name = true;
   return std::move(*this);

@@ -96,7 +96,6 @@ struct Parameter {
   bool has_conditional_default = false;
   /// A word such as "unlimited" that states what omitting the key means; empty: there is none.
   std::string ideal_keyword;
-  std::string replaced_by;  ///< if not empty, this key is an older form of that sibling key
   /// If not empty, the key is rejected for this reason, and `help` says what to write instead.
   std::string unimplemented_feature;
 
@@ -118,7 +117,6 @@ struct Parameter {
   Parameter above_zero() &&;
   Parameter required() &&;
   Parameter operator_or_load_event() &&;
-  Parameter legacy_alias_of(std::string new_key) &&;
   Parameter single_name() &&;
   Parameter allow_crew() &&;
 };

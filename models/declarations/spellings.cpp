@@ -9,38 +9,22 @@
 namespace nines {
 namespace {
 
-enum class SpellingOf : unsigned char { key, section, flag, keyword };
-
-struct Spelling {
-  SpellingOf kind;
+struct KeyAlias {
   std::string_view standard;
   std::string_view alias;
-  std::string_view key = {};  ///< for a keyword: the key whose value it is
-  bool alias_is_older = true;
+};
+constexpr std::array kKeyAliases{
+    KeyAlias{"failure_rate", "rate"},
+    // IEC 60050-192 defines MTBF as operating time, as data sheets do.
+    KeyAlias{"mttf", "mtbf"},
 };
 
-constexpr std::array kSpellings{
-    Spelling{SpellingOf::key, "min_healthy", "need"},
-    Spelling{SpellingOf::key, "depends_on", "needs"},
-    Spelling{SpellingOf::key, "depends_on_any", "needs_any"},
-    Spelling{SpellingOf::key, "replicas", "copies"},
-    Spelling{SpellingOf::key, "min", "least"},
-    Spelling{SpellingOf::key, "max", "most"},
-    Spelling{SpellingOf::key, "failover", "takeover"},
-    Spelling{SpellingOf::key, "manual_failover", "otherwise"},
-    Spelling{SpellingOf::key, "rollback", "undone"},
-    Spelling{SpellingOf::key, "failures_only", "untouched"},
-    Spelling{SpellingOf::key, "failure_rate", "rate", {}, false},
-    // IEC 60050-192 defines MTBF as operating time, as data sheets do.
-    Spelling{SpellingOf::key, "mttf", "mtbf", {}, false},
-    Spelling{SpellingOf::section, "maintenance", "work"},
-    Spelling{SpellingOf::keyword, "failover", "takeover", "promotion"},
-    Spelling{SpellingOf::keyword, "active_standby", "active_passive", "policy", false},
-    Spelling{SpellingOf::flag, "--no-rare-events", "--plain"},
-    Spelling{SpellingOf::flag, "--sensitivity", "--doubts"},
-    Spelling{SpellingOf::flag, "--failures-only", "--untouched"},
-    Spelling{SpellingOf::flag, "--max-states", "--most-states"},
+struct KeywordAlias {
+  std::string_view key;
+  std::string_view standard;
+  std::string_view alias;
 };
+constexpr std::array kKeywordAliases{KeywordAlias{"policy", "active_standby", "active_passive"}};
 
 /// Pairs of a common term and our key for it. A term may have several keys, for different maps.
 constexpr std::pair<std::string_view, std::string_view> kSynonyms[] = {
@@ -146,73 +130,30 @@ constexpr std::pair<std::string_view, std::string_view> kSynonyms[] = {
     {"snapshot", "periodic"},
 };
 
-bool is_key_at(const Spelling& spelling, KeyLevel level) {
-  return spelling.kind == SpellingOf::key ||
-         (spelling.kind == SpellingOf::section && level == KeyLevel::top);
-}
-
 }  // namespace
 
-KeyLevel level_of_keys_in(const MapSchema& schema) {
-  return schema.name == "topology" ? KeyLevel::top : KeyLevel::nested;
+std::string_view standard_key(std::string_view key) {
+  const auto found = std::ranges::find(kKeyAliases, key, &KeyAlias::alias);
+  return found == kKeyAliases.end() ? key : found->standard;
 }
 
-std::string_view standard_key(std::string_view key, KeyLevel level) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.alias == key && is_key_at(spelling, level)) return spelling.standard;
-  }
-  return key;
-}
-
-std::string_view old_key(std::string_view key, KeyLevel level) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.standard == key && is_key_at(spelling, level)) return spelling.alias;
-  }
-  return key;
-}
-
-std::string_view key_in_hash(std::string_view key, KeyLevel level) {
-  const auto is_newer_alias = [&](const Spelling& s) {
-    return s.standard == key && !s.alias_is_older;
-  };
-  return std::ranges::any_of(kSpellings, is_newer_alias) ? key : old_key(key, level);
-}
-
-std::string_view standard_flag(std::string_view flag) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.kind == SpellingOf::flag && spelling.alias == flag) return spelling.standard;
-  }
-  return flag;
+std::string_view alias_of_key(std::string_view key) {
+  const auto found = std::ranges::find(kKeyAliases, key, &KeyAlias::standard);
+  return found == kKeyAliases.end() ? key : found->alias;
 }
 
 std::string_view standard_keyword(std::string_view key, std::string_view keyword) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.kind == SpellingOf::keyword && spelling.key == key && spelling.alias == keyword)
-      return spelling.standard;
+  for (const KeywordAlias& entry : kKeywordAliases) {
+    if (entry.key == key && entry.alias == keyword) return entry.standard;
   }
   return keyword;
-}
-
-std::string_view old_keyword(std::string_view key, std::string_view keyword) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.kind == SpellingOf::keyword && spelling.key == key &&
-        spelling.standard == keyword && spelling.alias_is_older)
-      return spelling.alias;
-  }
-  return keyword;
-}
-
-std::string standard_key_in(const MapSchema& schema, const std::string& key) {
-  const std::string standard(standard_key(key, level_of_keys_in(schema)));
-  return standard != key && find_parameter(schema, standard) != nullptr ? standard : key;
 }
 
 std::vector<std::string> with_keyword_aliases(std::string_view key,
                                               std::vector<std::string> keywords) {
-  for (const Spelling& spelling : kSpellings) {
-    if (spelling.kind == SpellingOf::keyword && spelling.key == key &&
-        contains(keywords, std::string(spelling.standard)))
-      keywords.emplace_back(spelling.alias);
+  for (const KeywordAlias& entry : kKeywordAliases) {
+    if (entry.key == key && contains(keywords, std::string(entry.standard)))
+      keywords.emplace_back(entry.alias);
   }
   return keywords;
 }

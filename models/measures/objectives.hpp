@@ -120,7 +120,7 @@ enum class ViolationKind : std::uint8_t {
   rto,
   // The next two values count over all services, and are stored in the summary of service 0.
   requests_any_service,
-  runs_checked,  ///< counts every run checked; absent in summaries of earlier releases
+  runs_checked,  ///< counts the runs in which each service's violations were counted
   /// The availability objective was met by time, but violated by the share of failed requests.
   availability_by_requests,
   availability_by_requests_any,  ///< over all services; in service 0's summary

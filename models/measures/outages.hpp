@@ -107,8 +107,8 @@ struct ServiceSummary {
   /// Assumed length of an outage that no run observed; nullopt: the longest repair time.
   std::optional<double> assumed_unobserved_outage_s;
 
-  /// Lists the fields, for merging and serialisation. Append a new field at the end, guarded by a
-  /// new `kSummaryFormatVersion`.
+  /// Lists the fields, for merging and serialisation. A new field needs a new
+  /// `kSummaryFormatVersion`, and a step in the migration of stores.
   static void visit_fields(const auto& visit, auto&... s) {
     visit(s.downtime_and_outage_sums...), visit(s.runs_with_downtime...),
         visit(s.runs_with_outage...), visit(s.outage_counts...);
@@ -121,7 +121,7 @@ struct ServiceSummary {
     visit(s.downtime_by_cause...), visit(s.downtime_by_cut_set...), visit(s.lost_sessions...);
     visit.maximum(s.max_sessions_lost_at_once...), visit(s.time_accepting_sessions_s...);
     visit.unstored(s.downtime_per_window_s...);
-    if (visit.format_version > 2) visit(s.extra_measure_sums...);
+    visit(s.extra_measure_sums...);
   }
 };
 
@@ -160,7 +160,7 @@ struct GroupSummary {
         visit(s.recovery_point_sums...);
     visit(s.total_data_losses...), visit(s.in_doubt_commits...), visit(s.queue_wait_sums...),
         visit.maximum(s.max_backlog...);
-    if (visit.format_version > 2) visit(s.extra_measure_sums...);
+    visit(s.extra_measure_sums...);
   }
 };
 
@@ -192,7 +192,7 @@ struct RunsSummary final : BlockSummary {
     visit(s.runs_missing_rto...), visit(s.runs_missing_rpo_writes...),
         visit(s.runs_missing_rpo_time...), visit(s.event_count...);
     visit(s.services...), visit(s.groups...), visit(s.costs...);
-    if (visit.format_version > 2) visit(s.runs_with_state_measures...);
+    visit(s.runs_with_state_measures...);
   }
   const ServiceSummary& service(std::size_t i) const {
     return services[representatives.empty() ? i : representatives[i]];

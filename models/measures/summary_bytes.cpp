@@ -11,14 +11,8 @@
 namespace nines {
 namespace {
 
-/// Throws if this release cannot read summaries in that version of the byte format.
-void check_format_version(std::uint64_t format_version) {
-  if (format_version < 1 || format_version > kSummaryFormatVersion) ByteReader::throw_corrupt();
-}
-
 struct SummaryWriter {
   ByteWriter& out;
-  std::uint64_t format_version = kSummaryFormatVersion;  ///< read by each struct's `visit_fields`
   std::vector<double>* numbers = nullptr;  ///< if set, it takes the doubles in place of `out`
   void operator()(const std::uint64_t& value) const { out.write_varint(value); }
   void operator()(const std::uint32_t& value) const { out.write_varint(value); }
@@ -87,7 +81,6 @@ struct SummaryWriter {
 
 struct SummaryReader {
   ByteReader& in;
-  std::uint64_t format_version = kSummaryFormatVersion;
   void operator()(std::uint64_t& value) const { value = in.read_varint(); }
   void operator()(std::uint32_t& value) const {
     value = static_cast<std::uint32_t>(in.read_varint());
@@ -114,12 +107,9 @@ struct SummaryReader {
       const std::uint64_t delta = in.read_varint();
       number += (delta & 1U) != 0 ? -static_cast<std::int64_t>(delta >> 1U)
                                   : static_cast<std::int64_t>(delta >> 1U);
-      QuantileSketch::Bin bin{in.read_varint(), 0.0F};
-      if (format_version > 1) {
-        const bool has_value = (bin.count & 1U) != 0;
-        bin.count >>= 1U;
-        if (has_value) bin.sole_value = in.read_float();
-      }
+      const std::uint64_t count_and_flag = in.read_varint();
+      const bool has_sole_value = (count_and_flag & 1U) != 0;
+      const QuantileSketch::Bin bin{count_and_flag >> 1U, has_sole_value ? in.read_float() : 0.0F};
       bins.emplace_back(static_cast<std::int32_t>(number), bin);
     }
     sketch = QuantileSketch(bins, zeros, largest);
@@ -160,7 +150,6 @@ struct SummaryReader {
 };
 
 struct SummaryMerger {
-  std::uint64_t format_version = kSummaryFormatVersion;
   void unstored(QuantileSketch& into, const QuantileSketch& from) const { into.merge(from); }
   void maximum(double& into, double from) const { into = std::max(into, from); }
   template <class T>
@@ -209,10 +198,9 @@ std::string serialize_summary(const RunsSummary& summary) {
 
 RunsSummary deserialize_summary(std::string_view bytes) {
   ByteReader in(bytes);
-  const std::uint64_t format_version = in.read_varint();
-  check_format_version(format_version);
+  if (in.read_varint() != kSummaryFormatVersion) ByteReader::throw_corrupt();
   RunsSummary summary;
-  SummaryReader{in, format_version}(summary);
+  SummaryReader{in}(summary);
   in.expect_end();
   return summary;
 }
@@ -222,7 +210,7 @@ bool are_equal_but_for_rounding(const RunsSummary& a, const RunsSummary& b) {
   const auto split = [](const RunsSummary& summary) {
     ByteWriter bytes;
     std::vector<double> numbers;
-    SummaryWriter{bytes, kSummaryFormatVersion, &numbers}(summary);
+    SummaryWriter{bytes, &numbers}(summary);
     return std::pair(bytes.take_bytes(), std::move(numbers));
   };
   const auto [bytes_a, numbers_a] = split(a);

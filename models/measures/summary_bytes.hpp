@@ -12,8 +12,7 @@
 
 namespace nines {
 
-/// Version of the byte format. Version 1 had no exact values in the bins of sketches; versions 1
-/// and 2 had no `extra_measure_sums`.
+/// Version of the byte format, which is the first number of a summary.
 inline constexpr std::uint64_t kSummaryFormatVersion = 3;
 /// Writes response-time distributions only as ids; see `ResponseDistributionEncoder`.
 std::string serialize_summary(const RunsSummary& summary);

@@ -61,9 +61,6 @@ Parameter schedule_key(const std::string& subject, std::string hours_help) {
        parameter("days", ValueType::days,
                  "Day of the week of the first start. With `every: 1d`, this key instead lists the "
                  "days on which the event occurs. Default: `mon`."),
-       parameter("day", ValueType::days, "Day of the week of the first start.")
-           .by_default("mon", "the first day of a run")
-           .legacy_alias_of("days"),
        parameter("hours", ValueType::hours, std::move(hours_help))
            .by_default("00:00-24:00", "the whole day")},
       {{"every", "mean", "at"}}});
@@ -84,14 +81,13 @@ Schedule schedule_of(const ScheduleSpec& when) {
   schedule.interval = schedule.is_one_off() ? never() : deterministic(schedule.period_s);
   schedule.first_start_s = when.at_s.value_or(when.first_s.value_or(0.0));
   if (!when.at_s && !when.first_s) {
-    const WeekdayRange days = *when.weekdays();
+    const WeekdayRange days = when.days.value_or({.first_weekday = 0, .last_weekday = 0});
     const int day_count = (days.last_weekday - days.first_weekday + 7) % 7 + 1;
     const bool wraps_to_monday = days.first_weekday + day_count > 7;
     schedule.first_start_s =
         (wraps_to_monday ? 0 : days.first_weekday) * kDay_s + hours.from_minute * kMinute_s;
     if (day_count > 1 && day_count < 7) {
-      schedule.interval =
-          interval_to_next_day(when.weekdays().text, days, day_count, hours.from_minute);
+      schedule.interval = interval_to_next_day(when.days.text, days, day_count, hours.from_minute);
       schedule.period_s = 7 * kDay_s;
     }
   }

@@ -11,14 +11,9 @@ namespace nines {
 struct FaultSpec : MapSpec {
   NamesField of = key("of");
   MapField<ScheduleSpec> when = key("when");
-  Field<LocatedName> component = key("component");
   Field<std::string> mode = key("mode");
   KeywordField<FailureEffectKind> effect = key("effect");
   TimeField duration = key("for");
-  /// The keys `at`, `phase` and `every`, which are an older form of `when`.
-  ScheduleSpec older_schedule = shared_keys<ScheduleSpec>();
-
-  const ScheduleSpec& schedule() const { return when ? *when : older_schedule; }
 };
 
 struct ExperimentSpec : MapSpec {

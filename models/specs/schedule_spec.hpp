@@ -12,13 +12,7 @@ struct ScheduleSpec : MapSpec {
   Field<double> first_s = key("first");
   Field<double> phase_s = key("phase");
   Field<WeekdayRange> days = key("days");
-  Field<WeekdayRange> day = key("day");
   Field<TimeOfDayRange> hours = key("hours");
-
-  /// Returns `days`, or its older form `day`.
-  const Field<WeekdayRange>& weekdays() const {
-    return days.has_value_or_is_invalid() ? days : day;
-  }
 };
 
 }  // namespace nines

@@ -52,7 +52,7 @@ void add_rare_cause_warnings(const SimulatedDesign& design, Assessment& assessme
     return warn_of_unchecked_causes(design, SamplingWarning::Reason::not_checked, assessment);
   const bool has_nothing_to_force = was_tried && can_sample_rare_events(system, campaign);
   if (has_nothing_to_force || samples_rare_events(campaign.sampling) ||
-      campaign.has_legacy_assessment || campaign.measure_options.until_first_outage)
+      campaign.measure_options.until_first_outage)
     return;
   warn_of_unchecked_causes(design, SamplingWarning::Reason::check_skipped, assessment);
   allow_for_unseen_data_losses(design, assessment);
@@ -100,18 +100,15 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
   Assessment assessment{estimate(system, campaign, outcome, detail)};
   if (topology != nullptr) {
     add_unchecked_assumptions(*topology, outcome, assessment);
-    if (!campaign.has_legacy_assessment) {
-      assessment.fill = compute_fill(*topology);
-      assessment.rules = judge_rules(*topology);
-    }
+    assessment.fill = compute_fill(*topology);
+    assessment.rules = judge_rules(*topology);
     warn_of_undersampled_cut_sets(*topology, system, campaign, outcome.summary, assessment);
   }
   if (outcome.summary.runs == 0) return assessment;
   add_rare_cause_warnings(design, assessment);
-  if (samples_rare_events(campaign.sampling) && !campaign.has_legacy_assessment)
+  if (samples_rare_events(campaign.sampling))
     withhold_slos_within_undersampling_margin(campaign.measure_options.objectives, assessment);
-  if (assessment.costs && !campaign.has_legacy_assessment)
-    widen_total_for_its_parts(*assessment.costs);
+  if (assessment.costs) widen_total_for_its_parts(*assessment.costs);
   if (topology != nullptr && typical) {
     add_typical_values(*topology,
                        {interim_estimates(system, campaign, typical->as_written),

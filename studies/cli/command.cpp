@@ -5,7 +5,6 @@
 
 #include <CLI/CLI.hpp>
 
-#include "models/declarations/spellings.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines::cli {
@@ -70,17 +69,13 @@ CommandInfo describe(const CLI::App& app) {
   return info;
 }
 
-/// Returns the arguments in reverse order, as CLI11 expects, with flags in their standard spelling.
+/// Returns the arguments in reverse order, as CLI11 expects.
 /// A percentage after `--check` is joined to it as its value; any other word stays separate, so
 /// that a file name may follow the flag.
 std::vector<std::string> to_cli11_arguments(int argc, char** argv) {
   std::vector<std::string> words;
-  bool are_options_over = false;
   for (int i = 1; i < argc; ++i) {
-    std::string word = argv[i];
-    const std::string flag = word.substr(0, word.find('='));
-    if (!are_options_over) word.replace(0, flag.size(), standard_flag(flag));
-    are_options_over = are_options_over || word == "--";
+    const std::string word = argv[i];
     const bool is_percentage =
         !word.empty() && word.find_first_not_of("0123456789. %") == std::string::npos;
     if (is_percentage && !words.empty() && words.back() == "--check") {

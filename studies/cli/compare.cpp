@@ -97,7 +97,7 @@ Comparison simulate_designs(const CompareOptions& options, std::vector<DesignToC
       has_import && options.runs == 0
           ? fit_comparison_to_cpu_budget(designs, kImportComparisonCpuBudget_s, campaign)
           : kRunsPerBlock;
-  StatusLine status(options.output);
+  StatusLine status(options.output, "simulating");
   const auto show_progress = [&](double fraction_done) {
     disable_forced_exit();
     status.show(fmt::format("{} topologies", designs.size()), fraction_done);
@@ -141,16 +141,15 @@ void print_without_simulating(const CompareOptions& options, const LoadedDesigns
   const std::string text =
       inputs.is_first_plan ? kFirstPlan : report::same_topology_text(inputs.origins);
   if (options.print_markdown) {
-    report::write_output("-", inputs.is_first_plan
-                                  ? "**nines**: " + text
-                                  : report::same_topology_markdown(inputs.origins));
+    report::print_stdout(inputs.is_first_plan ? "**nines**: " + text
+                                              : report::same_topology_markdown(inputs.origins));
   } else if (report::wants_text_output(options.output)) {
-    report::write_output("-", text);
+    report::print_stdout(text);
   } else {
     report::print_stderr("{}", text);
-    report::write_output("-", options.output.json
-                                  ? report::unsimulated_comparison_json(inputs.origins, campaign)
-                                  : report::comparison_csv({}, options.output.dataframe_csv));
+    report::print_stdout(options.output.json
+                             ? report::unsimulated_comparison_json(inputs.origins, campaign)
+                             : report::comparison_csv({}, options.output.dataframe_csv));
   }
 }
 
@@ -164,9 +163,9 @@ int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesi
     report::print_stderr("Nothing to compare: {} cannot be simulated.\n", name);
     // A pull request must not get an empty comment, or keep that of an earlier commit.
     if (!options.print_markdown) continue;
-    report::write_output(
-        "-", fmt::format("**nines: nothing was checked**, because {} cannot be simulated: {}\n\n",
-                         name, report::escape_markdown(design.reason)));
+    report::print_stdout(
+        fmt::format("**nines: nothing was checked**, because {} cannot be simulated: {}\n\n", name,
+                    report::escape_markdown(design.reason)));
   }
   return kBadInput;
 }
@@ -270,7 +269,7 @@ int execute_compare(const CompareOptions& options) {
         kRunsPerBlock);
     return interrupted_exit_code();
   }
-  report::write_output("-", format_comparison(options, inputs, comparison, campaign));
+  report::print_stdout(format_comparison(options, inputs, comparison, campaign));
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   const report::CheckOutcome outcome = report::judge_comparison(
       comparison, inputs.invalid_designs, inputs.origins, tolerance.value_or(kNever));

@@ -223,7 +223,8 @@ void fit_records(const FitOptions& options, std::string first_text, double confi
 int execute_fit(const FitOptions& options) {
   const std::string& path = options.history.files.front();
   std::string text = history::read_record_file(path);
-  report::check_output_path(options.svg_path, {path});
+  const report::OutputFile svg = checked_output(options.svg_path, report::kSurvivalPlot,
+                                                options.output, options.history.files);
   const double confidence = parse_fraction_option("--confidence", options.confidence);
   if (history::is_json_text(text) || asks_for_history_fit(options.history)) {
     fit_records(options, std::move(text), confidence);
@@ -252,8 +253,7 @@ int execute_fit(const FitOptions& options) {
     }
   }
   collector.throw_if_no_fit();
-  if (!options.svg_path.empty())
-    report::write_output(options.svg_path, report::render_survival_plot(collector.curves));
+  if (!options.svg_path.empty()) svg.write(report::render_survival_plot(collector.curves));
   std::string header = fmt::format("{}   {}\n", path, table.column_usage_summary);
   if (!table.unused_columns.empty())
     header += fmt::format("  unused columns: {}\n", fmt::join(table.unused_columns, ", "));
@@ -308,6 +308,7 @@ void add_fit_command(Command& program) {
                      "Write a plot of the survival curves to this SVG file");
   add_history_fit_options(command, options->history);
   command.add_flag("--json", options->output.json, "Print the result as JSON");
+  add_force_flag(command, options->output);
   add_color_option(command, options->output);
   command.set_action([options] { return execute_fit(*options); });
 }

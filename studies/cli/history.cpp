@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/cli/options.hpp"
 #include "studies/estimate/rows.hpp"
 #include "studies/fit/format.hpp"
 #include "studies/fit/history/rates.hpp"
@@ -177,12 +178,13 @@ void print_fit(const report::OutputOptions& output, const std::string& text, con
   Json json = {{"schema_version", 1}, {"command", "fit"}, {"version", version()}};
   append(json.members(), figures.members());
   json["text"] = text;
-  report::write_output("-", output.json ? json.dump(2) + "\n" : text);
+  report::print_stdout(output.json ? json.dump(2) + "\n" : text);
 }
 
 void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence,
                        const report::OutputOptions& output) {
-  report::check_output_path(options.outages_path, options.files);
+  const report::OutputFile outages =
+      checked_output(options.outages_path, report::kObservedOutages, output, options.files);
   const history::OutageHistory seen =
       history::find_outages(read_all_records(options, std::move(first_text)), options.observation);
   std::vector<std::string> names = options.files;
@@ -219,8 +221,7 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
             return "  --set " + shell_quote(fmt::format("{}.{}={}", path, p.first, p.second));
           });
   warn_of_burst(seen);
-  if (!options.outages_path.empty())
-    report::write_output(options.outages_path, observed_outages_csv(seen));
+  if (!options.outages_path.empty()) outages.write(observed_outages_csv(seen));
   if (options.outages_path != "-") print_fit(output, text + "\n", figures);
 }
 

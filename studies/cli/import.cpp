@@ -4,7 +4,6 @@
 #include "engine/base/lists.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/format/output.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::cli {
@@ -13,6 +12,7 @@ namespace {
 struct ImportCommandOptions {
   InputOptions input;
   std::string output_path;
+  report::OutputOptions output;
 };
 
 int execute_import(const ImportCommandOptions& options) {
@@ -23,12 +23,12 @@ int execute_import(const ImportCommandOptions& options) {
   if (!is_valid && !input.what_if.empty()) return kBadInput;
   std::vector<std::string> inputs = input_paths(input);
   append(inputs, options.input.files);  // includes those that were skipped
-  report::check_output_path(options.output_path, inputs);
+  const report::OutputFile file =
+      checked_output(options.output_path, report::kImportedTopology, options.output, inputs);
   print_import_summary_to_stderr(input);
-  report::write_output(options.output_path, input.what_if.empty()
-                                                ? input.imported->topology_yaml
-                                                : to_expanded_yaml_text(*input.loaded.topology,
-                                                                        input.loaded.data_files));
+  file.write(input.what_if.empty()
+                 ? input.imported->topology_yaml
+                 : to_expanded_yaml_text(*input.loaded.topology, input.loaded.data_files));
   return is_valid ? kSuccess : kBadInput;
 }
 
@@ -49,6 +49,7 @@ void add_import_command(Command& program) {
       .required();
   command.add_option("--output,-o", options->output_path,
                      "File to write the topology to. Default: standard output");
+  add_force_flag(command, options->output);
   add_what_if_options(command, options->input.what_if);
   add_import_options(command, options->input.import);
   command.set_action([options] { return execute_import(*options); });

@@ -206,18 +206,18 @@ std::vector<std::string> input_paths(const LoadedInput& input) {
 
 void print_result(const std::string& result, const LoadedInput& input,
                   const report::OutputOptions& output) {
-  if (!input.imported) return report::write_output("-", result);
+  if (!input.imported) return report::print_stdout(result);
   const ImportSummary& summary = input.imported->summary;
   if (output.json) {
     Json json = Json::parse(result);
     json["import"] = report::import_summary_json(summary);
-    report::write_output("-", json.dump(2) + "\n");
+    report::print_stdout(json.dump(2) + "\n");
   } else if (report::wants_text_output(output)) {
     const std::string lines = report::import_summary_text(summary, report::AnsiStyle(output));
-    report::write_output("-", lines + "\n" + result);
+    report::print_stdout(lines + "\n" + result);
   } else {
     print_import_summary_to_stderr(input);
-    report::write_output("-", result);
+    report::print_stdout(result);
   }
 }
 

@@ -41,9 +41,13 @@ void set_alarm(double seconds) {
   timer_settime(g_alarm_timer, 0, &timer_spec, nullptr);
 }
 
+void write_to_stderr(std::string_view text) {
+  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
+}
+
 [[noreturn]] void exit_immediately() {
-  constexpr std::string_view kMessage = "\nstopped before the result was written\n";
-  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kMessage.data(), kMessage.size());
+  write_to_stderr("\n");
+  print_stop_notice(PartialResult::none);
   std::_Exit(g_exit_code);
 }
 
@@ -76,6 +80,17 @@ void on_alarm(int /*signal*/) {
 const std::atomic<bool>& interrupt_flag() { return g_interrupted; }
 int interrupted_exit_code() { return g_exit_code; }
 std::string stop_reason() { return g_exit_code == kCouldNotFinish ? "time" : "interrupt"; }
+
+void print_stop_notice(PartialResult result) {
+  const bool is_at_time_limit = g_exit_code == kCouldNotFinish;
+  if (result == PartialResult::written) {
+    if (is_at_time_limit) write_to_stderr("nines: stopped at the time limit\n");
+    return;
+  }
+  write_to_stderr(is_at_time_limit
+                      ? "nines: stopped at the time limit before the result was written\n"
+                      : "nines: stopped before the result was written\n");
+}
 
 void install_signal_handlers() {
   static_assert(std::atomic<double>::is_always_lock_free);

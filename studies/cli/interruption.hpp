@@ -15,6 +15,10 @@ const std::atomic<bool>& interrupt_flag();
 int interrupted_exit_code();
 /// Returns the value of `stopped_by` in JSON output: "time" or "interrupt".
 std::string stop_reason();
+enum class PartialResult : unsigned char { none, written };
+/// Tells on standard error why a stopped command ends, because the time limit shares its exit code
+/// with failures. Callers such as the Python package match the whole line.
+void print_stop_notice(PartialResult result);
 void install_signal_handlers();
 /// Cancels the forced exit if an interruption has already scheduled it, so that partial results can
 /// be written. A second signal still ends the process.

@@ -187,7 +187,11 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
       exit_code = kBadInput;
     }
   }
-  fmt::print("{}", report::grades_csv(lesson, submissions));
+  // Grades that are redirected to a file go to a spreadsheet.
+  const std::string grades = report::grades_csv(lesson, submissions);
+  report::print_stdout(std::filesystem::is_regular_file("/dev/stdout")
+                           ? report::with_byte_order_mark_unless_ascii(grades)
+                           : grades);
   return exit_code;
 }
 
@@ -250,10 +254,12 @@ void add_lesson_command(Command& program) {
       .required();
   pack.add_option("--output,-o", options->output_path,
                   "Write the packed lesson to this file. Default: standard output");
+  add_force_flag(pack, options->output);
   pack.set_action([options] {
-    report::check_output_path(options->output_path, {options->lesson_path_or_name});
     return with_loaded_lesson(options->lesson_path_or_name, [&](const Lesson& loaded) {
-      report::write_output(options->output_path, to_self_contained_yaml(loaded));
+      checked_output(options->output_path, report::kPackedLesson, options->output,
+                     input_paths_of(loaded))
+          .write(to_self_contained_yaml(loaded));
       return int{kSuccess};
     });
   });

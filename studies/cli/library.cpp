@@ -33,6 +33,7 @@ struct ListOptions {
 struct InitOptions {
   std::string example = "checkout";
   std::string output_path;
+  report::OutputOptions output;
 };
 
 std::string library_entries_text(const std::vector<LibraryEntry>& entries) {
@@ -82,11 +83,10 @@ int execute_list(const ListOptions& options) {
   // JSON has always listed topologies, whatever the words.
   if (const auto others = lessons_or_studies(options.search_words);
       !others.empty() && !options.json) {
-    report::write_output("-",
-                         library_entries_text(others) +
-                             (others.front().topic == "lessons"
-                                  ? "Open one on the start page of nines-gui.\n"
-                                  : "Use one with `nines study run NAME` or `nines plan NAME`.\n"));
+    report::print_stdout(library_entries_text(others) +
+                         (others.front().topic == "lessons"
+                              ? "Open one on the start page of nines-gui.\n"
+                              : "Use one with `nines study run NAME` or `nines plan NAME`.\n"));
     return kSuccess;
   }
   std::vector<LibraryEntry> matches;
@@ -99,8 +99,8 @@ int execute_list(const ListOptions& options) {
                          join(options.search_words, " "));
     return kSuccess;
   }
-  report::write_output("-", options.json ? library_entries_json(matches)
-                                         : library_entries_text(matches) + kHowToUseExamples);
+  report::print_stdout(options.json ? library_entries_json(matches)
+                                    : library_entries_text(matches) + kHowToUseExamples);
   return kSuccess;
 }
 
@@ -114,13 +114,8 @@ int execute_init(const InitOptions& options) {
   }
   const std::string path =
       options.output_path.empty() ? options.example + ".yaml" : options.output_path;
-  std::error_code error;
-  if (path != "-" && std::filesystem::exists(std::filesystem::symlink_status(path, error))) {
-    throw report::UsageError(
-        fmt::format("{} already exists\nhint: choose another name with --output", path));
-  }
   const LibraryEntry example = read_library_entry(options.example);
-  report::write_output(path, example.text);
+  checked_output(path, report::kYamlToEdit, options.output, {}).write(example.text);
   if (path != "-") {
     fmt::print("Wrote {}. Edit it, then run: nines {} {}\n", path,
                example.topic == kStarterTopic ? "plan" : "run", shell_quote_path(path));
@@ -157,6 +152,7 @@ void add_init_command(Command& program) {
                      "Name of an example from `nines list`. Default: checkout");
   command.add_option("-o,--output", options->output_path,
                      "File to create, or - for standard output. Default: EXAMPLE.yaml");
+  add_force_flag(command, options->output);
   command.set_action([options] { return execute_init(*options); });
 }
 

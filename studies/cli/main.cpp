@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/text.hpp"
 #include "studies/cli/command.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/lesson.hpp"
@@ -78,21 +79,24 @@ int run_program(int argc, char** argv) {
     if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
       throw std::runtime_error("cannot write to standard output");
     }
+    if (exit_code != kSuccess && exit_code == interrupted_exit_code())
+      print_stop_notice(PartialResult::written);
     return exit_code;
   } catch (const report::UsageError& error) {
-    report::print_stderr("nines: {}\n", error.what());
+    report::print_stderr("nines: {}\n", printable(error.what()));
     return kUsageError;
   } catch (const ReplayInterrupted& error) {
-    report::print_stderr("nines: {}; no results were changed\n", error.what());
+    report::print_stderr("nines: {}; no results were changed\n", printable(error.what()));
+    print_stop_notice(PartialResult::none);
     return interrupted_exit_code();
   } catch (const std::invalid_argument& error) {
-    report::print_stderr("nines: {}\n", error.what());
+    report::print_stderr("nines: {}\n", printable(error.what()));
     return kBadInput;
   } catch (const std::bad_alloc&) {
     report::print_stderr("nines: out of memory\n");
     return kCouldNotFinish;
   } catch (const std::exception& error) {
-    report::print_stderr("nines: {}\n", error.what());
+    report::print_stderr("nines: {}\n", printable(error.what()));
     return kCouldNotFinish;
   }
 }

@@ -1,7 +1,9 @@
 #include "studies/cli/options.hpp"
 
 #include <charconv>
+#include <filesystem>
 #include <fstream>
+#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -26,13 +28,17 @@ double parse_positive_quantity(const std::string& name, const std::string& text,
 
 }  // namespace
 
-std::string command_line_text() {
+std::vector<std::string> command_line_arguments() {
   std::ifstream file("/proc/self/cmdline", std::ios::binary);
-  std::string out = "nines";
+  std::vector<std::string> words;
   std::string word;
-  for (bool is_first = true; std::getline(file, word, '\0'); is_first = false) {
-    if (!is_first) out += " " + shell_quote(word);
-  }
+  for (std::getline(file, word, '\0'); std::getline(file, word, '\0');) words.push_back(word);
+  return words;
+}
+
+std::string command_line_text() {
+  std::string out = "nines";
+  for (const std::string& word : command_line_arguments()) out += " " + shell_quote(word);
   return out;
 }
 
@@ -52,6 +58,25 @@ double parse_fraction_option(const std::string& name, const std::string& text) {
   const double value = parse_positive_quantity(name, text, Dimension::fraction);
   if (value < 1.0) return value;
   throw report::UsageError(fmt::format("{} is \"{}\"; expected less than 100 %", name, text));
+}
+
+void check_outputs_differ(const std::vector<std::pair<const char*, std::string>>& path_by_option) {
+  namespace fs = std::filesystem;
+  std::map<fs::path, const char*> option_by_path;
+  for (const auto& [option, path] : path_by_option) {
+    if (path.empty() || path == "-") continue;
+    const auto [other, is_new] =
+        option_by_path.emplace(fs::weakly_canonical(fs::absolute(path)), option);
+    if (!is_new)
+      throw report::UsageError(fmt::format("{} and {} name the same file", other->second, option));
+  }
+}
+
+report::OutputFile checked_output(const std::string& path, report::OutputKind kind,
+                                  const report::OutputOptions& output,
+                                  std::vector<std::string> inputs) {
+  return {path, kind, output.force ? report::Overwrite::forced : report::Overwrite::own_output,
+          std::move(inputs)};
 }
 
 LoadResult apply_what_if_printing_errors(LoadResult original, const WhatIf& what_if) {
@@ -103,6 +128,11 @@ void add_output_options(Command& command, report::OutputOptions& output,
   command.add_flag("--csv", output.csv, "Print " + csv_contents + " as CSV").excludes("--json");
   command.add_flag("--quiet", output.quiet, "Do not show progress");
   add_color_option(command, output);
+}
+
+void add_force_flag(Command& command, report::OutputOptions& output) {
+  command.add_flag("--force", output.force,
+                   "Let an output replace any file. Default: only an unedited output of its kind");
 }
 
 void add_threads_option(Command& command, unsigned& threads) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "studies/cli/command.hpp"
+#include "studies/report/format/output_file.hpp"
 #include "topologies/editing/what_if.hpp"
 
 namespace nines::cli {
@@ -19,12 +20,21 @@ enum ExitCode : int {
   kTerminated = 143,
 };
 
+/// Returns the arguments of this process, without the name of the program.
+std::vector<std::string> command_line_arguments();
 /// Returns the command line of this process, shell-quoted and starting with "nines".
 std::string command_line_text();
 
 double parse_duration_option(const std::string& name, const std::string& text);
 std::uint64_t parse_seed_option(const std::string& text);
 double parse_fraction_option(const std::string& name, const std::string& text);
+
+/// Throws `UsageError` if two of these options, each given with its path, name the same file.
+void check_outputs_differ(const std::vector<std::pair<const char*, std::string>>& path_by_option);
+/// Returns the file at `path`, which `--force` decides about. See `report::OutputFile`.
+report::OutputFile checked_output(const std::string& path, report::OutputKind kind,
+                                  const report::OutputOptions& output,
+                                  std::vector<std::string> inputs);
 
 /// Applies `what_if`. Prints the diagnostics and the names of removed components to standard error.
 /// Throws `UsageError` if a `--set` or `--without` is invalid.
@@ -39,6 +49,8 @@ void add_memoryless_flag(Command& command, bool& memoryless);
 inline DistributionForm distribution_form_for(bool memoryless) {
   return memoryless ? DistributionForm::memoryless : DistributionForm::as_written;
 }
+/// Adds `--force`, for a command that writes files.
+void add_force_flag(Command& command, report::OutputOptions& output);
 /// Adds `--threads`. If it is omitted, `threads` stays 0, which means all usable cores.
 void add_threads_option(Command& command, unsigned& threads);
 /// Adds `--json`, `--csv`, `--quiet` and `--color`. `csv_contents` goes into the help of `--csv`.

@@ -2,7 +2,6 @@
 #include <array>
 #include <cstdio>
 #include <filesystem>
-#include <map>
 
 #include <fmt/format.h>
 
@@ -48,36 +47,28 @@ struct PlanCommandOptions {
   report::OutputOptions output;
 };
 
-void check_outputs_differ(const PlanCommandOptions& options) {
-  namespace fs = std::filesystem;
+void check_output_options(const PlanCommandOptions& options) {
   if (options.report_path == "-") throw report::UsageError("--report: expected a file name");
   if (options.design_path == "-" && !report::wants_text_output(options.output))
     throw report::UsageError("-o -: standard output already takes the JSON or CSV; name a file");
   if (options.order_path == "-") throw report::UsageError("--order: expected a file name");
-  std::map<fs::path, const char*> option_by_path;
-  for (const auto& [option, path] : {std::pair("--report", options.report_path),
-                                     {"--store", options.store_path},
-                                     {"--output", options.design_path},
-                                     {"--order", options.order_path}}) {
-    if (path.empty()) continue;
-    const auto [other, is_new] =
-        option_by_path.emplace(fs::weakly_canonical(fs::absolute(path)), option);
-    if (!is_new)
-      throw report::UsageError(fmt::format("{} and {} name the same file", other->second, option));
-  }
+  check_outputs_differ({{"--report", options.report_path},
+                        {"--store", options.store_path},
+                        {"--output", options.design_path},
+                        {"--order", options.order_path}});
 }
 
-void check_report_path(const PlanCommandOptions& options, const LoadedStudy& loaded) {
-  namespace fs = std::filesystem;
-  const StudySourceTexts& texts = loaded.texts;
-  std::vector<std::string> inputs{texts.study_path, texts.topology_path, texts.catalogue_path,
-                                  texts.table_path};
-  for (const auto& [name, content] : texts.data_files.contents) {
-    inputs.push_back((fs::path(texts.data_files.directory) / name).string());
-  }
-  for (const std::string& path : {options.report_path, options.order_path}) {
-    if (!path.empty()) report::check_output_path(path, inputs);
-  }
+struct PlanFiles {
+  report::OutputFile report;
+  report::OutputFile order;
+  report::OutputFile design;
+};
+
+PlanFiles checked_plan_files(const PlanCommandOptions& options,
+                             const std::vector<std::string>& inputs) {
+  return {checked_output(options.report_path, report::kPurchaseReport, options.output, inputs),
+          checked_output(options.order_path, report::kOrderList, options.output, inputs),
+          checked_output(options.design_path, report::kChosenDesign, options.output, inputs)};
 }
 
 void add_follow_up_analyses(const PlanCommandOptions& options, const LoadedStudy& loaded,
@@ -129,11 +120,15 @@ Architecture load_architecture_printing_errors(const std::string& name) {
   const TopologyOrImport read = read_input({{name}});
   if (const auto* const file = std::get_if<LoadResult>(&read);
       file != nullptr && lacks_only_room(*file)) {
-    if (std::optional<LoadResult> sized = with_enough_room(*file))
-      return {{std::move(*sized)}, file->partial_topology};
+    // The search starts from this size, and knows only what is owned in it.
+    for (const OwnedModels owned : {OwnedModels::stay, OwnedModels::may_change}) {
+      if (std::optional<LoadResult> sized = with_enough_room(*file, owned))
+        return {{std::move(*sized)}, file->partial_topology};
+    }
     report::print_stderr(
-        "No number of the hosts and disks in {} holds the demand within the rules and disk bays.\n",
-        name);
+        "The search tries up to {} hosts and disks. No such number in {} holds the demand within "
+        "the rules and disk bays.\n",
+        report::format_integer(kMaxSizedParts), name);
   }
   return {load_input_to_change({{name}})};
 }
@@ -148,9 +143,7 @@ std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& opti
     const LoadedInput& input =
         architectures.emplace_back(load_architecture_printing_errors(name)).input;
     if (!without_empty_domains(input.loaded).topology) return std::nullopt;
-    for (const std::string& path : {options.report_path, options.design_path, options.order_path}) {
-      if (!path.empty()) report::check_output_path(path, input_paths(input));
-    }
+    checked_plan_files(options, input_paths(input));  // a search takes long
     for (std::size_t i = 0; i + 1 < architectures.size(); ++i) {
       check_comparable(any_topology_of(architectures[i].input.loaded),
                        any_topology_of(input.loaded));
@@ -211,15 +204,20 @@ DesignFile chosen_design_file(const PlanCommandOptions& options, const LoadedStu
   for (int number = 1; path.empty(); ++number) {
     path = fmt::format("{}-chosen{}.yaml", design.topology->name,
                        number > 1 ? fmt::format("-{}", number) : "");
+    const auto has_this_design = [&] {
+      return !report::would_replace_work(path, report::kChosenDesign) &&
+             read_text_file(path, kMaxDocumentBytes).text.starts_with(text);
+    };
     if (path == options.report_path || path == options.order_path ||
-        (std::filesystem::exists(path) && read_text_file(path, kMaxDocumentBytes).text != text))
+        (std::filesystem::exists(path) && !has_this_design()))
       path.clear();
   }
   return {path, text};
 }
 
-void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
-                const PlanResult& result, const PurchaseAnalysis& purchase, double elapsed_s) {
+void print_plan(const PlanCommandOptions& options, const PlanFiles& files,
+                const LoadedStudy& loaded, const PlanResult& result,
+                const PurchaseAnalysis& purchase, double elapsed_s) {
   const bool is_search_cut_short = loaded.study->search && !loaded.study->search->is_complete;
   const bool is_undecided =
       interrupted_exit_code() != 0 && (!result.is_conclusive || is_search_cut_short);
@@ -237,15 +235,15 @@ void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
   if (!options.report_path.empty()) {
     const report::Language language =
         options.language == "ko" ? report::Language::korean : report::Language::english;
-    report::write_output(options.report_path,
-                         report::purchase_html(purchase, language, options.command_line));
+    files.report.write(report::purchase_html(purchase, language, options.command_line));
     if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
   }
-  if (!options.order_path.empty())
-    report::write_output(options.order_path, report::order_csv(purchase));
+  if (!options.order_path.empty()) files.order.write(report::order_csv(purchase));
   std::fflush(stdout);
   if (design.path.empty()) return;
-  report::write_output(design.path, design.text);
+  (options.design_path.empty() ? checked_output(design.path, report::kChosenDesign, {}, {})
+                               : files.design)
+      .write(design.text);
   if (options.output.quiet) return;
   report::print_stderr("The {} is in {}\n",
                        is_undecided ? "best design so far, which is undecided," : "chosen design",
@@ -253,22 +251,16 @@ void print_plan(const PlanCommandOptions& options, const LoadedStudy& loaded,
 }
 
 int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_blocks) {
-  check_outputs_differ(options);
+  check_output_options(options);
   std::optional<LoadedStudy> loaded = load_or_search_printing_errors(options);
   if (!loaded || !loaded->study) return kBadInput;
-  if (!options.design_path.empty()) {
-    report::check_output_path(
-        options.design_path,
-        {loaded->texts.study_path, loaded->texts.topology_path, loaded->texts.catalogue_path,
-         loaded->texts.table_path, options.store_path});
-  }
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
   loaded->texts.rare_event_sampling_disabled = options.monte_carlo_only;
   loaded->texts.plan_seed = study.campaign.seed;
   // The store and MPI ranks need each design's input files, which validation adds to `loaded`.
   if (!options.store_path.empty() || is_mpi_job()) validate_designs(*loaded);
-  check_report_path(options, *loaded);
+  const PlanFiles files = checked_plan_files(options, loaded->texts.paths());
   StatusLine status(options.output);
   DesignCache designs(*loaded);
   PlanScheduler scheduler(designs, [&](const PlanScheduler::PlanProgress& p) {
@@ -303,7 +295,7 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   if (options.analyse_sensitivity || !options.report_path.empty())
     add_follow_up_analyses(options, *loaded, purchase);
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());
-  print_plan(options, *loaded, result, purchase, elapsed_s);
+  print_plan(options, files, *loaded, result, purchase, elapsed_s);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   return result.chosen_index ? kSuccess : kCheckFailed;
 }
@@ -343,6 +335,7 @@ void add_plan_command(Command& program) {
   command.add_option("--order", options->order_path, "Write the order list to this CSV file");
   command.add_option("--store", options->store_path,
                      "Save runs to this file, and resume from it if it exists");
+  add_force_flag(command, options->output);
   add_threads_option(command, options->threads);
   add_no_rare_events_flag(command, options->monte_carlo_only);
   add_output_options(command, options->output, "all designs");

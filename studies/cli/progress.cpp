@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <condition_variable>
 #include <cstdio>
 #include <cstdlib>
+#include <mutex>
 
 #include <unistd.h>
 
@@ -26,6 +28,19 @@ bool is_progress_wanted(const report::OutputOptions& output) {
 StatusLine::StatusLine(const report::OutputOptions& output)
     : is_enabled_(is_progress_wanted(output)),
       style_(report::wants_color(output.color, STDERR_FILENO)) {}
+
+StatusLine::StatusLine(const report::OutputOptions& output, std::string activity)
+    : StatusLine(output) {
+  if (!is_enabled_) return;
+  counter_ = std::jthread([this, activity = std::move(activity)](const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any never_notified;
+    while (!never_notified.wait_for(lock, stop, std::chrono::seconds(1),
+                                    [&] { return stop.stop_requested(); }))
+      draw(fmt::format("{}: {:.0f} s", activity, elapsed_s()));
+  });
+}
 
 void StatusLine::show(const Campaign& campaign, const Progress& progress) {
   if (!is_redraw_due()) return;
@@ -52,16 +67,22 @@ void StatusLine::show(const Campaign& campaign, const Progress& progress) {
 
 void StatusLine::show(const std::string& text, std::optional<double> fraction_done) {
   if (!is_redraw_due()) return;
+  counter_ = {};
   last_draw_time_ = Clock::now();
   const std::string percent_text =
       fraction_done ? style_.good(fmt::format("{:3.0f} % ", 100.0 * *fraction_done))
                     : std::string();
-  report::print_stderr("\r\x1b[K{}{}", percent_text, text);
+  draw(percent_text + text);
+}
+
+void StatusLine::draw(const std::string& text) {
+  report::print_stderr("\r\x1b[K{}", text);
   std::fflush(stderr);
   is_drawn_ = true;
 }
 
 void StatusLine::clear() {
+  counter_ = {};
   if (is_drawn_) report::print_stderr("\r\x1b[K");
   std::fflush(stderr);
   is_drawn_ = false;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <thread>
 
 #include "studies/estimate/campaign.hpp"
 #include "studies/report/format/text.hpp"
@@ -16,6 +17,8 @@ class StatusLine {
   /// The line is shown if standard error is a terminal and `output.quiet` is false, unless the
   /// variable NINES_PROGRESS says "always" or "never".
   explicit StatusLine(const report::OutputOptions& output);
+  /// Counts the seconds of `activity` until the first `show`, as one block of runs may take long.
+  StatusLine(const report::OutputOptions& output, std::string activity);
   ~StatusLine() { clear(); }
   StatusLine(const StatusLine&) = delete;
   StatusLine& operator=(const StatusLine&) = delete;
@@ -39,11 +42,14 @@ class StatusLine {
   bool is_redraw_due() const {
     return is_enabled_ && Clock::now() - last_draw_time_ >= std::chrono::milliseconds(100);
   }
+  void draw(const std::string& text);
+
   bool is_enabled_;
   report::AnsiStyle style_;
   bool is_drawn_ = false;
   Clock::time_point start_time_ = Clock::now();
   Clock::time_point last_draw_time_ = start_time_;
+  std::jthread counter_;  ///< joined before anything else draws
 };
 
 }  // namespace nines::cli

@@ -1,6 +1,8 @@
 #include "studies/cli/ranks.hpp"
 
+#include <algorithm>
 #include <cstdio>
+#include <filesystem>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -20,9 +22,7 @@ std::string serialize_study(const LoadedStudy& loaded) {
   ByteWriter out;
   out.write_string(version());
   for (const auto& [key, member] : kStudyTextKeys) out.write_string(texts.*member);
-  out.write_varint(texts.stops_despite_sampling_warnings ? 1 : 0);
   out.write_varint(texts.rare_event_sampling_disabled ? 1 : 0);
-  out.write_varint(texts.skips_minimum_work ? 1 : 0);
   out.write_string(texts.plan_seed ? std::to_string(*texts.plan_seed) : "");
   out.write_varint(texts.data_files.contents.size());
   for (const auto& [name, content] : texts.data_files.contents) {
@@ -41,9 +41,7 @@ LoadedStudy deserialize_study(const std::string& bytes) {
   }
   StudySourceTexts texts;
   for (const auto& [key, member] : kStudyTextKeys) texts.*member = in.read_string();
-  texts.stops_despite_sampling_warnings = in.read_varint() != 0;
   texts.rare_event_sampling_disabled = in.read_varint() != 0;
-  texts.skips_minimum_work = in.read_varint() != 0;
   if (const std::string seed = in.read_string(); !seed.empty()) texts.plan_seed = std::stoull(seed);
   for (std::size_t files_left = in.read_item_count(); files_left > 0; --files_left) {
     const std::string name = in.read_string();
@@ -62,6 +60,30 @@ LoadedStudy deserialize_study(const std::string& bytes) {
   report::print_stderr("nines: {}\n", message);
   std::fflush(stderr);
   mpi.abort(kCouldNotFinish);
+}
+
+/// Returns whether all ranks were asked for the same work; if not, rank 0 says so. Only its command
+/// is carried out, so any other would be dropped.
+bool have_ranks_same_command(const MpiSession& mpi) {
+  const std::string command = mpi.broadcast(command_line_text());
+  std::error_code error;
+  const std::string folder = std::filesystem::current_path(error).string();
+  // A node may lack the folder of rank 0. But in another folder, a name may mean another file.
+  const auto is_file_here = [&](const std::filesystem::path& word) {
+    return word.is_relative() && std::filesystem::is_regular_file(word, error);
+  };
+  const bool has_own_files = mpi.broadcast(folder) != folder &&
+                             std::ranges::any_of(command_line_arguments(), is_file_here);
+  const std::vector<std::uint64_t> differs =
+      mpi.all_gather(command != command_line_text() || has_own_files ? 1 : 0);
+  const auto other = std::ranges::find(differs, 1U);
+  if (other != differs.end() && mpi.rank() == 0) {
+    report::print_stderr(
+        "nines: rank {} has other arguments or files than rank 0, but all ranks share one study\n"
+        "hint: give each rank the same command and folder; start separate studies without MPI\n",
+        other - differs.begin());
+  }
+  return other == differs.end();
 }
 
 MpiRankConsistencyResult check_rank_results_agree(const MpiSession& mpi, DesignCache& designs) {
@@ -111,6 +133,7 @@ int run_with_threads_or_mpi(unsigned threads,
   }
   const MpiSession mpi;
   if (mpi.size() == 1) return command(thread_runner);
+  if (!have_ranks_same_command(mpi)) return kUsageError;
   if (threads != 0)
     throw report::UsageError("--threads cannot be used with MPI: each rank runs one thread");
   disable_forced_exit();

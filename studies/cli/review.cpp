@@ -40,7 +40,7 @@ int execute_review(const ReviewCommandOptions& options) {
   if (!without_empty_domains(input.loaded).topology) return kBadInput;
   const ImportResult imported = input.imported ? *input.imported : changes_to_review(input.loaded);
   if (input.imported) review_options.what_if = input.what_if;
-  StatusLine status(options.output);
+  StatusLine status(options.output, "simulating");
   const std::string activity = report::format_count(imported.candidate_changes.size(), "change");
   const Review review = review_configuration(imported, review_options, [&](double fraction_done) {
     disable_forced_exit();
@@ -53,12 +53,11 @@ int execute_review(const ReviewCommandOptions& options) {
   }
   const report::Language language =
       options.language == "ko" ? report::Language::korean : report::Language::english;
-  report::write_output("-", options.output.json
-                                ? report::review_json(review, imported, stop_reason())
-                            : options.print_markdown
-                                ? report::review_markdown(review, imported, language)
-                                : report::review_terminal_text(review, imported, language,
-                                                               report::AnsiStyle(options.output)));
+  report::print_stdout(options.output.json ? report::review_json(review, imported, stop_reason())
+                       : options.print_markdown
+                           ? report::review_markdown(review, imported, language)
+                           : report::review_terminal_text(review, imported, language,
+                                                          report::AnsiStyle(options.output)));
   return review.is_complete ? kSuccess : interrupted_exit_code();
 }
 

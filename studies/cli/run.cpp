@@ -256,8 +256,6 @@ ExactSolution solve_for_exact_check(const Topology& topology, const System& syst
 std::optional<Backtest> check_against_history(const RunOptions& options, const Topology& topology,
                                               const System& system, const Campaign& campaign) {
   if (options.history.files.empty()) return std::nullopt;
-  for (const std::string& path : {options.report_path, options.per_run_csv_path})
-    report::check_output_path(path, options.history.files);
   const Backtest observed = read_service_history(options.history, topology);
   StatusLine status(options.output);
   return run_backtest(observed, system, campaign,
@@ -277,13 +275,13 @@ report::RunSummaryText summary_with_history(const report::RunReportData& report,
   return summary;
 }
 
-void write_html_report(const RunOptions& options, const LoadedInput& input,
-                       const report::RunReportData& report, const CampaignResult& result,
-                       const std::optional<Backtest>& backtest) {
+std::string html_report(const RunOptions& options, const LoadedInput& input,
+                        const report::RunReportData& report, const CampaignResult& result,
+                        const std::optional<Backtest>& backtest) {
   const LoadResult& loaded = input.loaded;
   report::SummaryOptions summary = summary_options(options, input);
   summary.medium = report::Medium::window;  // the reader of a report has no command line at hand
-  const std::string html = report::run_report_html(
+  return report::run_report_html(
       {.topology = loaded.topology,
        .topology_text = input.what_if.empty()
                             ? loaded.source.text()
@@ -294,8 +292,6 @@ void write_html_report(const RunOptions& options, const LoadedInput& input,
        .language = summary.language,
        .has_charts = !options.omit_charts,
        .command = options.command_line});
-  report::write_output(options.report_path, html);
-  if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
 }
 
 std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& options,
@@ -330,8 +326,8 @@ std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& opt
                             topology_trim_options(options), &outcome));
 }
 
-/// Writes a CSV row for each run and service, to show the variation that the means hide.
-void write_per_run_csv(const std::string& path, const System& system, const RunsSummary& summary) {
+/// Returns a CSV row for each run and service, to show the variation that the means hide.
+std::string per_run_csv(const System& system, const RunsSummary& summary) {
   std::vector<ServiceRunTotals> outcomes = summary.outcomes;
   std::ranges::sort(outcomes, {}, [](const ServiceRunTotals& o) {
     return std::pair(o.run_index, o.service_index);
@@ -343,12 +339,10 @@ void write_per_run_csv(const std::string& path, const System& system, const Runs
                             outcome.downtime_s, outcome.outage_count, outcome.longest_outage_s,
                             outcome.failed_requests});
   }
-  report::write_output(path, out);
+  return out;
 }
 
-void check_per_run_csv_option(const RunOptions& options, const Campaign& campaign,
-                              const LoadedInput& input) {
-  report::check_output_path(options.per_run_csv_path, input_paths(input));
+void check_per_run_csv_option(const Campaign& campaign, const LoadedInput& input) {
   if (campaign.runs * input.loaded.topology->services.size() > kMaxPerRunCsvRows) {
     throw report::UsageError(
         fmt::format("--outcomes: the file is limited to {} rows (runs × services); reduce --runs",
@@ -356,8 +350,21 @@ void check_per_run_csv_option(const RunOptions& options, const Campaign& campaig
   }
 }
 
-void check_report_option(const RunOptions& options, const LoadedInput& input) {
-  report::check_output_path(options.report_path, input_paths(input));
+struct RunFiles {
+  report::OutputFile report;
+  report::OutputFile outcomes;
+};
+
+RunFiles checked_run_files(const RunOptions& options, const LoadedInput& input) {
+  check_outputs_differ(
+      {{"--report", options.report_path}, {"--outcomes", options.per_run_csv_path}});
+  std::vector<std::string> inputs = input_paths(input);
+  append(inputs, options.history.files);
+  return {checked_output(options.report_path, report::kRunReport, options.output, inputs),
+          checked_output(options.per_run_csv_path, report::kRunOutcomes, options.output, inputs)};
+}
+
+void check_report_option(const RunOptions& options) {
   if (options.force_exponential || !options.run_ending_event.empty() ||
       options.compare_with_exact || !options.point_availability_times.empty()) {
     throw report::UsageError(
@@ -450,11 +457,12 @@ int execute_run(const RunOptions& options) {
   LoadedInput input = load_input_printing_errors(options.input);
   LoadResult& loaded = input.loaded;
   if (!loaded.topology) return kBadInput;
+  const RunFiles files = checked_run_files(options, input);
   if (input.imported) check_import_has_objectives(options, *loaded.topology);
   loaded.topology = filter_topology_events(loaded.topology, topology_trim_options(options));
   const LazilyCompiledTopologyPtr& topology = loaded.topology;
   const Campaign campaign = make_campaign(options, *topology);
-  if (!options.per_run_csv_path.empty()) check_per_run_csv_option(options, campaign, input);
+  if (!options.per_run_csv_path.empty()) check_per_run_csv_option(campaign, input);
   const System& system = topology->system(campaign.distribution_form);
 
   std::optional<ExactSolution> exact;
@@ -467,9 +475,9 @@ int execute_run(const RunOptions& options) {
     }
   }
 
-  if (!options.report_path.empty()) check_report_option(options, input);
+  if (!options.report_path.empty()) check_report_option(options);
   const auto backtest = check_against_history(options, *topology, system, campaign);
-  StatusLine status(options.output);
+  StatusLine status(options.output, "simulating");
   CampaignResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
     disable_forced_exit();
     status.show(campaign, progress);
@@ -489,16 +497,17 @@ int execute_run(const RunOptions& options) {
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;
   if (should_print_short_summary(options)) {
-    report::write_output("-", short_summary_text(options, input, report, backtest));
+    report::print_stdout(short_summary_text(options, input, report, backtest));
   } else {
     print_result(format_result(options, report, elapsed_s, backtest) +
                      details_of_summary(options, input, report),
                  input, options.output);
   }
-  if (!options.report_path.empty() && outcome.summary.runs > 0)
-    write_html_report(options, input, report, result, backtest);
-  if (!options.per_run_csv_path.empty())
-    write_per_run_csv(options.per_run_csv_path, system, outcome.summary);
+  if (!options.report_path.empty() && outcome.summary.runs > 0) {
+    files.report.write(html_report(options, input, report, result, backtest));
+    if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
+  }
+  if (!options.per_run_csv_path.empty()) files.outcomes.write(per_run_csv(system, outcome.summary));
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run finished within --time-limit");
   if (!parse_required_pass_fraction(options)) return kSuccess;
@@ -520,6 +529,7 @@ void add_run_output_options(Command& command, RunOptions& options) {
       .add_option("--outcomes", options.per_run_csv_path,
                   "Write the downtime, outages and failed requests of each run to this CSV file")
       .excludes("--until");
+  add_force_flag(command, options.output);
   command.add_flag("--no-figures", options.omit_charts, "Write the report without charts")
       .requires_option("--report");
   command.add_flag("--details", options.show_details,

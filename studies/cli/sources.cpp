@@ -188,9 +188,9 @@ int print_catalogue(const report::OutputOptions& output) {
     for (const NumericModelInput& input : entry.inputs) analysis.effects.push_back({input, true});
   }
   const Json header = {{"schema_version", 1}, {"command", "sources"}, {"version", version()}};
-  report::write_output("-", report::wants_text_output(output)
-                                ? format_catalogue(report::AnsiStyle(output))
-                                : format_json_or_csv(header, analysis, SourceText("", ""), output));
+  report::print_stdout(report::wants_text_output(output)
+                           ? format_catalogue(report::AnsiStyle(output))
+                           : format_json_or_csv(header, analysis, SourceText("", ""), output));
   return kSuccess;
 }
 
@@ -206,7 +206,7 @@ int execute_sources(const SourcesCommandOptions& options) {
   campaign.sampling = Sampling::as_needed;
   campaign.threads = options.threads;
   campaign.interrupted = &interrupt_flag();
-  StatusLine status(options.output);
+  StatusLine status(options.output, "simulating");
   const auto show_progress = [&](double fraction_done) {
     disable_forced_exit();
     status.show("varying each input", fraction_done);

@@ -74,6 +74,8 @@ int execute_spof(const SpofOptions& options) {
   const LoadedInput input = load_input_printing_errors(options.input);
   const LazilyCompiledTopologyPtr& topology = input.loaded.topology;
   if (!topology) return kBadInput;
+  const report::OutputFile svg =
+      checked_output(options.svg_path, report::kSpofDiagram, options.output, input_paths(input));
   StructuralAnalysisOptions analysis_options;
   analysis_options.max_cut_order = options.max_cut_order;
   analysis_options.list_path_sets = options.list_path_sets;
@@ -121,13 +123,10 @@ int execute_spof(const SpofOptions& options) {
                          options.is_strict ? "" : "warning: ", added->second.spofs.front().name,
                          s.service);
   }
-  if (!options.svg_path.empty()) {
-    report::check_output_path(options.svg_path, input_paths(input));
-    report::write_output(options.svg_path, render_svg(format_dot(*topology, spof_components)));
-  }
+  if (!options.svg_path.empty()) svg.write(render_svg(format_dot(*topology, spof_components)));
   if (options.print_dot) {
     print_import_summary_to_stderr(input);
-    report::write_output("-", format_dot(*topology, spof_components));
+    report::print_stdout(format_dot(*topology, spof_components));
   } else {
     print_result(options.output.json  ? format_spof_json(result)
                  : options.output.csv ? format_spof_csv(result)
@@ -169,6 +168,7 @@ void add_spof_command(Command& program) {
       .excludes("--json")
       .excludes("--csv");
   command.add_option("--svg", options->svg_path, "Write that diagram to this SVG file");
+  add_force_flag(command, options->output);
   add_time_limit_option(command);
   command.set_action([options] { return execute_spof(*options); });
 }

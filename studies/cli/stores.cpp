@@ -43,7 +43,7 @@ std::vector<std::string> simulator_versions(const Store& store) {
   return names;
 }
 
-/// Returns a text such as "3 designs, 30 blocks, by nines 0.1.0".
+/// Returns a text such as "3 designs, 30 blocks, by nines 1.2.3".
 std::string describe_archived_results(const Store& archive) {
   return fmt::format("{}, {}, by nines {}",
                      report::format_count(archive.designs().size(), "design"),
@@ -126,9 +126,9 @@ int execute_status(const StoreCommandOptions& options) {
 
 /// Returns the paths that an export must not overwrite: the store and the files of its study.
 std::vector<std::string> store_and_study_paths(const Store& store) {
-  const StudySourceTexts texts = store.study_source_texts();
-  return {store.path(), texts.study_path, texts.topology_path, texts.catalogue_path,
-          texts.table_path};
+  std::vector<std::string> paths = store.study_source_texts().paths();
+  paths.push_back(store.path());
+  return paths;
 }
 
 int execute_export(const StoreCommandOptions& options) {
@@ -136,12 +136,13 @@ int execute_export(const StoreCommandOptions& options) {
   if (options.result_archive_number != 0)
     check_archive_exists(current, options.result_archive_number);
   const Store store = current.open_archive(options.result_archive_number);
-  report::check_output_path(options.output_path, store_and_study_paths(store));
-  LoadedStudy loaded = load_stored_study(store);
-  if (options.recompute) {
-    loaded.study->campaign.splits_frequent_and_rare_impact = true;
-    loaded.study->campaign.has_legacy_assessment = false;
-  }
+  const bool is_csv = options.output.csv || options.output.dataframe_csv;
+  const report::OutputKind kind = options.design_number != 0 ? report::kDesignOfStudy
+                                  : is_csv                   ? report::kResultsAsCsv
+                                                             : report::kResultsAsJson;
+  const report::OutputFile file =
+      checked_output(options.output_path, kind, options.output, store_and_study_paths(store));
+  const LoadedStudy loaded = load_stored_study(store);
   if (options.design_number != 0) {
     if (options.design_number > loaded.study->designs.size()) {
       throw report::UsageError(fmt::format("--design is {}; the study has {}",
@@ -154,23 +155,21 @@ int execute_export(const StoreCommandOptions& options) {
                                    options.design_number,
                                    format_diagnostics(design.errors, design.source)));
     }
-    report::write_output(options.output_path,
-                         to_expanded_yaml_text(*design.topology, design.data_files));
+    file.write(to_expanded_yaml_text(*design.topology, design.data_files));
     return kSuccess;
   }
   DesignCache designs(loaded);
   const StudyEstimates estimates = estimate_study(
       designs, store, {},
       options.recompute ? FinishedEstimates::recomputed : FinishedEstimates::as_saved);
-  const bool is_csv = options.output.csv || options.output.dataframe_csv;
   if (is_csv || !estimates.is_complete ||
+      !std::ranges::all_of(estimates.designs, &EstimatedDesign::is_of_this_release) ||
       loaded.study->solved_form == DistributionForm::memoryless) {
     for (const report::SummaryLine& caveat : report::study_caveats(loaded, estimates))
       report::print_stderr("{}: {}\n", caveat.label, caveat.text);
   }
-  report::write_output(options.output_path,
-                       is_csv ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
-                              : report::study_json(loaded, estimates));
+  file.write(is_csv ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
+                    : report::study_json(loaded, estimates));
   return kSuccess;
 }
 
@@ -179,7 +178,8 @@ int execute_report(const StoreCommandOptions& options) {
   if (resolved.output_path.empty())
     resolved.output_path = std::filesystem::path(options.store_path).stem().string() + ".html";
   const Store store = Store::open(options.store_path, Store::Access::read);
-  report::check_output_path(resolved.output_path, store_and_study_paths(store));
+  const report::OutputFile file = checked_output(resolved.output_path, report::kStudyReport,
+                                                 options.output, store_and_study_paths(store));
   const LoadedStudy loaded = load_stored_study(store);
   DesignCache designs(loaded);
   const StudyEstimates estimates = estimate_study(designs, store);
@@ -190,8 +190,7 @@ int execute_report(const StoreCommandOptions& options) {
                   shell_quote_path(options.store_path)),
       fmt::format("nines study report {} -o {}", shell_quote_path(options.store_path),
                   shell_quote_path(resolved.output_path))};
-  report::write_output(
-      resolved.output_path,
+  file.write(
       report::report_html({loaded, estimates, std::move(charts), commands, store.creator_host()}));
   if (resolved.output_path != "-" && !options.output.quiet)
     report::print_stderr("{}\n", resolved.output_path);
@@ -228,7 +227,7 @@ int execute_merge(const StoreCommandOptions& options) {
 
 int execute_prune_archives(const StoreCommandOptions& options) {
   {
-    // Open read-only first: writing would upgrade an old store's format even if nothing is pruned.
+    // Read first, so that the file stays as it is if there is nothing to prune.
     const Store store = Store::open(options.store_path, Store::Access::read);
     if (options.result_archive_number != 0)
       check_archive_exists(store, options.result_archive_number);
@@ -326,6 +325,7 @@ void add_store_commands(Command& study) {
                      "Export the archived results with this number; `status` lists the archives");
   export_command.add_option("-o,--output", options->output_path,
                             "Output file. Default: standard output");
+  add_force_flag(export_command, options->output);
   export_command.set_action([options] { return execute_export(*options); });
 
   Command report_command = study.add_subcommand("report", "Write a report as a single HTML file");
@@ -336,6 +336,7 @@ void add_store_commands(Command& study) {
                             "Report file. Default: the store's name with the extension .html");
   report_command.add_flag("--no-figures", options->omit_charts, "Omit charts; write only tables");
   report_command.add_flag("--quiet", options->output.quiet, "Do not print status messages");
+  add_force_flag(report_command, options->output);
   report_command.set_action([options] { return execute_report(*options); });
 
   Command merge_command =

@@ -120,17 +120,14 @@ struct StudyWithStore {
   std::optional<Store> store;  ///< nullopt if the study has errors (already reported)
 };
 
-/// Opens a store to resume the study that it contains. A finished store is opened read-only, so it
-/// is not modified, even if an older release of nines wrote it.
+/// Opens a store to resume the study that it contains. One that needs no change is only read.
 StudyWithStore open_store_to_resume(const StudyOptions& options, const std::string& path) {
   std::optional<Store> store = Store::open(path, Store::Access::read);
   LoadedStudy loaded = load_stored_study(*store);
-  if (DesignCache designs(loaded); is_store_finished(*store, designs)) {
-    return {std::move(loaded), std::move(store)};
-  }
+  if (is_finished_by_this_build(*store, loaded)) return {std::move(loaded), std::move(store)};
   store.reset();
   store = Store::open(path, Store::Access::write);
-  StudySourceTexts texts = with_current_sampling_rules(store->study_source_texts());
+  StudySourceTexts texts = store->study_source_texts();
   texts.rare_event_sampling_disabled =
       texts.rare_event_sampling_disabled || options.monte_carlo_only;
   loaded = load_study(std::move(texts));
@@ -163,7 +160,7 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
     } else if (change != StudyChange::none) {
       if (shard == store.shard() && is_revision_of(loaded, stored)) return true;
       reason = "; it holds the results of a different study";
-    } else if (options.monte_carlo_only && !stored.texts.rare_event_sampling_disabled) {
+    } else if (options.monte_carlo_only && samples_rare_events(stored.study->campaign.sampling)) {
       reason = "\nit was started without --no-rare-events";
     } else if (!options.job_shard.empty() && shard != store.shard()) {
       reason = fmt::format("; it holds shard {} of {}", store.shard().number, store.shard().count);
@@ -180,10 +177,6 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
 StudyWithStore open_store_for_revised_study(const StudyOptions& options, const std::string& path,
                                             LoadedStudy loaded) {
   Store store = Store::open(path, Store::Access::write);
-  if (!store.study_source_texts().skips_minimum_work) {
-    loaded.texts.skips_minimum_work = false;
-    loaded = load_study(std::move(loaded.texts));
-  }
   StatusLine status(options.output);
   const StudyUpdateResult change = update_stored_study(
       store, loaded, make_reproducibility_check_options(options.threads, status));

@@ -58,14 +58,6 @@ struct Campaign {
   std::optional<double> precision;
   /// Key of the measure to which `precision` applies.
   std::string precision_measure = "unavailability";
-  /// Stop at the precision even if a cause is undersampled. Only to resume an older release's
-  /// study.
-  bool stops_despite_undersampling = false;
-  /// See rare_events/tail_splice.hpp. False only for a study that an older release finished.
-  bool splits_frequent_and_rare_impact = true;
-  /// Set for a study that an older release finished, so that its exports do not change. It then has
-  /// no allowance for unseen data losses or differences, no runs with typical values, and no marks.
-  bool has_legacy_assessment = false;
   /// Blocks of runs of rare-event sampling; 0: as many as needed.
   std::uint64_t rare_event_blocks = 0;
   /// Tunes the branches for half as long, and tries every rare cause in fewer runs. For the many

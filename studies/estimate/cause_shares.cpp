@@ -37,23 +37,9 @@ std::vector<Share> largest_shares(const std::map<Key, BivariateRunSums>& sums_by
   return shares;
 }
 
-/// Returns the downtime by cause category. Blocks from earlier releases hold only sums by cause;
-/// adding those ignores their covariance within a run, so the interval is slightly too narrow.
-std::map<std::uint32_t, BivariateRunSums> sum_by_category(const Model& model,
-                                                          const ServiceSummary& service) {
-  std::map<std::uint32_t, BivariateRunSums> by_category;
-  double categorised_s = 0.0;
-  if (const auto found = service.extra_measure_sums.find(kDowntimeByCategory);
-      found != service.extra_measure_sums.end()) {
-    by_category = found->second;
-  }
-  for (const auto& [category, sums] : by_category) categorised_s += sums.x;
-  if (categorised_s >= (1.0 - 1e-9) * service.downtime_and_outage_sums.x) return by_category;
-  by_category.clear();
-  for (const auto& [cause_id, sums] : service.downtime_by_cause) {
-    by_category[model.cause_category_of(EventSourceId(cause_id))].merge(sums);
-  }
-  return by_category;
+std::map<std::uint32_t, BivariateRunSums> downtime_by_category(const ServiceSummary& service) {
+  const auto found = service.extra_measure_sums.find(kDowntimeByCategory);
+  return found != service.extra_measure_sums.end() ? found->second : KeyedSums::mapped_type();
 }
 
 }  // namespace
@@ -71,8 +57,8 @@ void add_cause_shares(const System& system, const CompiledService& compiled,
       largest_shares(service.downtime_by_cause, service.downtime_and_outage_sums, nonzero_runs,
                      confidence, describe_cause, &out.minor_shares.downtime_by_cause);
   out.downtime_by_category =
-      largest_shares(sum_by_category(model, service), service.downtime_and_outage_sums,
-                     nonzero_runs, confidence, [&](std::uint32_t category) {
+      largest_shares(downtime_by_category(service), service.downtime_and_outage_sums, nonzero_runs,
+                     confidence, [&](std::uint32_t category) {
                        return CategoryShare{model.cause_categories[category], {}};
                      });
   if (const auto by_phase = service.extra_measure_sums.find(kDowntimeByCrewPhase);

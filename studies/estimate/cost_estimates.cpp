@@ -58,8 +58,8 @@ BivariateRunSums repair_visit_sums(const CompiledCosts& prices, const BivariateR
 }
 
 /// Appends the mean costs of each member of `group`. The running cost is measured for the group,
-/// and is divided in proportion to the members' prices. If no run recorded the members, as in an
-/// old store, all count as present from the start.
+/// and is divided in proportion to the members' prices. If no run recorded the members, all
+/// count as present from the start.
 void append_on_demand_members(const System& system, const RunsSummary& summary,
                               const ScaledGroupRunningCost& group,
                               std::vector<OnDemandMemberCosts>& members) {
@@ -83,29 +83,6 @@ void append_on_demand_members(const System& system, const RunsSummary& summary,
     }
     members.push_back({c, used_share * component.running_cost_per_s * kYear_s, flow});
   }
-}
-
-/// Divides the yearly `capital` and `operating` costs of autoscaling among the members.
-std::vector<OnDemandMemberCosts> estimate_on_demand_members(const System& system,
-                                                            const RunsSummary& summary,
-                                                            double capital, double operating) {
-  std::vector<OnDemandMemberCosts> members;
-  for (const ScaledGroupRunningCost& group : system.costs.scaled_member_running_costs)
-    append_on_demand_members(system, summary, group, members);
-  double listed_capital = 0.0;
-  double listed_operating = 0.0;
-  for (const OnDemandMemberCosts& member : members) {
-    listed_capital += member.cash_flow.net_cost() * kYear_s / system.costs.planning_horizon_s;
-    listed_operating += member.running_cost_per_year;
-  }
-  // The two factors are 1 unless some runs come from an old store.
-  for (OnDemandMemberCosts& member : members) {
-    if (listed_operating > 0) member.running_cost_per_year *= operating / listed_operating;
-    if (!(listed_capital > 0)) continue;
-    member.cash_flow.purchases *= capital / listed_capital;
-    member.cash_flow.residual_value *= capital / listed_capital;
-  }
-  return members;
 }
 
 }  // namespace
@@ -167,7 +144,8 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary,
         per_year / static_cast<double>(summary.runs);
     costs.capital += capital;
     costs.operating += operating;
-    costs.on_demand_members = estimate_on_demand_members(system, summary, capital, operating);
+    for (const ScaledGroupRunningCost& group : compiled.scaled_member_running_costs)
+      append_on_demand_members(system, summary, group, costs.on_demand_members);
   }
   costs.total = map_increasing(costs.total, [&](double x) { return fixed_cost + x; });
   return costs;

@@ -71,7 +71,7 @@ struct MissedByPlainRuns {
   double beyond_worst_run = 0.0;  ///< from events that are larger than any that the runs saw
   double standard_error = 0.0;    ///< of `beyond_worst_run`
   double of_rare_causes = 0.0;    ///< negative if the runs happened to see too much of them
-  /// What one more run like the worst would add to the mean; 0 in a legacy assessment.
+  /// What one more run like the worst would add to the mean.
   double of_another_worst_run = 0.0;
 };
 

@@ -182,7 +182,7 @@ void restore_estimates(const Model& model, const std::vector<NamedEstimate>& sav
         if (found == by_subject[subject].end()) return;
         const auto [value, low, high] = found->second;
         restore(value, e.value);
-        restore(std::isinf(low) && std::isfinite(value) ? -kUnbounded : low, e.low);
+        restore(low, e.low);
         restore(high, e.high);
       },
       estimates);

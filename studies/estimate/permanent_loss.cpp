@@ -65,7 +65,7 @@ ObjectiveEstimate judge_durability(const Objective& objective, const Campaign& c
 
 void set_permanent_losses(const System& system, const Campaign& campaign, Estimates& estimates,
                           const PermanentLossRefiner& refine) {
-  if (campaign.has_legacy_assessment || campaign.measure_options.until_first_outage) return;
+  if (campaign.measure_options.until_first_outage) return;
   const std::set<std::string> at_risk = groups_that_can_lose_data_for_good(system);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     ServiceEstimates& service = estimates.services[s];

@@ -5,7 +5,7 @@
 namespace nines {
 namespace {
 
-constexpr std::uint64_t kEventFormatVersion = 2;  // version 1 has no `guests_down`
+constexpr std::uint64_t kEventFormatVersion = 2;
 
 // `visit_fields` lists each struct once, for both the encoder and the decoder.
 template <class Codec>
@@ -23,8 +23,7 @@ void visit_fields(Codec& codec, SingleEvents::Row& row) {
         i.recovery_point_s.typical, i.recovery_point_s.bad, i.permanent_share,
         i.groups_lost_for_good, i.downtime_per_year_s, i.outages_per_year, i.lost_writes_per_year,
         i.data_losses_per_year, i.permanent_losses_per_year, i.miss_shares,
-        i.is_decided_by_repair_distribution, i.is_covered);
-  if (codec.version >= 2) codec(i.guests_down);
+        i.is_decided_by_repair_distribution, i.is_covered, i.guests_down);
 }
 template <class Codec>
 void visit_fields(Codec& codec, SingleEvents& events) {
@@ -37,7 +36,6 @@ concept WholeNumber = std::is_integral_v<T> || std::is_enum_v<T>;
 
 struct EventEncoder {
   ByteWriter bytes;
-  std::uint64_t version = kEventFormatVersion;
 
   template <class... Fields>
   void operator()(Fields&... fields) {
@@ -67,7 +65,6 @@ struct EventEncoder {
 
 struct EventDecoder {
   ByteReader bytes;
-  std::uint64_t version = bytes.read_varint();
 
   template <class... Fields>
   void operator()(Fields&... fields) {
@@ -109,7 +106,7 @@ std::string serialize_single_events(const SingleEvents& events) {
 
 SingleEvents deserialize_single_events(std::string_view bytes) {
   EventDecoder decoder{ByteReader(bytes)};
-  if (decoder.version == 0 || decoder.version > kEventFormatVersion) ByteReader::throw_corrupt();
+  if (decoder.bytes.read_varint() != kEventFormatVersion) ByteReader::throw_corrupt();
   SingleEvents events;
   decoder(events);
   decoder.bytes.expect_end();

@@ -422,7 +422,7 @@ IncidentEvent describe_events(const Model& model, const std::vector<EventSourceI
 
 bool wants_event_trials(const Campaign& campaign) {
   const MeasureOptions& options = campaign.measure_options;
-  return !options.until_first_outage && !campaign.has_legacy_assessment &&
+  return !options.until_first_outage &&
          (samples_rare_events(campaign.sampling) || options.objectives.has_rto_or_rpo());
 }
 

@@ -106,6 +106,8 @@ Lesson read_lesson(const std::string& path);
 /// Reads only the title, description and author. Validates nothing and loads no topology.
 Lesson read_lesson_metadata(const std::string& path);
 bool is_lesson_file(const std::string& path);
+/// Returns the paths of the lesson, and of the topologies and images that it names.
+std::vector<std::string> input_paths_of(const Lesson& lesson);
 
 /// Returns the paths of the lessons shipped with nines, by number. `language` is "en" or "ko".
 std::vector<std::string> bundled_lesson_paths(const std::string& language);

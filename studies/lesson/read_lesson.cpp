@@ -7,7 +7,6 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
-#include "models/declarations/spellings.hpp"
 #include "studies/lesson/files.hpp"
 #include "studies/lesson/name_lookup.hpp"
 #include "studies/lesson/schema.hpp"
@@ -17,6 +16,7 @@
 #include "topologies/document/library.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/reader.hpp"
+#include "topologies/language/standard_spellings.hpp"
 
 namespace nines {
 namespace {
@@ -198,9 +198,8 @@ class LessonStepReader {
     for (const MapSchema* schema : {&component_schema(), &group_schema(), &service_schema()})
       collect_schema_keys(*schema, keys);
     const auto add = [&](const YamlValue& key) -> EditableKey& {
-      // Loaded topologies hold only standard spellings, but a lesson may use an old one.
-      const std::string name(contains(keys, key.text) ? std::string_view(key.text)
-                                                      : standard_key(key.text, KeyLevel::nested));
+      const std::string name =
+          contains(keys, key.text) ? key.text : standard_key_anywhere(key.text);
       if (!contains(keys, name)) {
         diagnostics_.add_error(
             key.span, Message("no component, group or service has a key '{}'", key.text),
@@ -421,6 +420,13 @@ Lesson read_lesson_metadata(const std::string& path) {
   const SourceText source = read_source_file(path);
   Diagnostics ignored;
   return read_metadata(source, parse_yaml(source, ignored));
+}
+
+std::vector<std::string> input_paths_of(const Lesson& lesson) {
+  std::vector<std::string> paths{lesson.path};
+  for (const auto& [name, content] : lesson.file_contents_by_name)
+    paths.push_back(std::filesystem::path(lesson.path).replace_filename(name).string());
+  return paths;
 }
 
 bool is_lesson_file(const std::string& path) { return has_top_level_key(path, "nines-lesson"); }

@@ -42,14 +42,22 @@ std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& desig
   return rows_to_store(designs, result);
 }
 
+std::string other_release_in(const Store& store) {
+  for (const StoredDesignMetadata& design : store.designs()) {
+    if (!design.is_of_this_release()) return design.simulator_versions;
+  }
+  return {};
+}
+
 StoredResults read_plan_results(Store& store) {
   LoadedStudy loaded = load_study(store.study_source_texts());
   if (!loaded.study) throw StoreError(format_study_errors(loaded));
   loaded.study->campaign.seed = *loaded.texts.plan_seed;
-  StoredResults results{std::make_shared<const LoadedStudy>(std::move(loaded))};
+  StoredResults results{
+      std::make_shared<const LoadedStudy>(std::move(loaded)), {}, other_release_in(store)};
   DesignCache designs(*results.loaded);
   PlanScheduler plan(designs, nullptr);
-  if (!results.loaded->texts.has_legacy_assessment) plan.assess_listed_designs();
+  plan.assess_listed_designs();
   ResumablePlanScheduler(plan, designs, store).next_assignment(1);  // replays the stored blocks
   using Status = StoredResults::Status;
   results.statuses.resize(designs.size());
@@ -76,7 +84,7 @@ StoredResults read_stored_results(Store& store, const std::atomic<bool>& cancell
   using Status = StoredResults::Status;
   if (store.study_source_texts().plan_seed) return read_plan_results(store);
   StoredResults results{std::make_shared<const LoadedStudy>(load_stored_study(store)),
-                        store.shard()};
+                        store.shard(), other_release_in(store)};
   DesignCache designs(*results.loaded);
   results.statuses.resize(designs.size());
   for (const StoredDesignMetadata& design : store.designs()) {

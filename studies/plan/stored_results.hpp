@@ -25,6 +25,7 @@ struct StoredResults {
 
   std::shared_ptr<const LoadedStudy> loaded;
   StoreShard shard = {};
+  std::string other_release = {};     ///< the version that simulated them, if not of this release
   std::vector<Status> statuses = {};  ///< by design
   /// Without causes, request classes and shards, which would be thousands.
   std::map<Measure, Column> columns = {};

@@ -1,6 +1,7 @@
 #include "studies/purchase/parts_list.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <tuple>
 
@@ -29,6 +30,13 @@ std::string title_of(const Field<std::string>& key) {
   return title.find_first_not_of(' ') == std::string::npos ? "" : title;
 }
 
+bool has_placeholder(const Topology& topology, const CostSpec& cost) {
+  return std::ranges::any_of(
+      std::array{&cost.buy, &cost.run_per_s, &cost.spare}, [&](const Field<double>* price) {
+        return price->is_explicit() && is_placeholder_price(topology, price->value_span);
+      });
+}
+
 /// Returns the line for `part` alone, without the amounts over the horizon.
 PartCosts describe_part(const Topology& topology, const FixedCost& part) {
   PartCosts line{.kind = part.kind,
@@ -43,12 +51,15 @@ PartCosts describe_part(const Topology& topology, const FixedCost& part) {
     line.name = component.spec->type ? component.spec->type->name : component.declared_name();
     line.is_named_by_type = component.spec->type.has_value();
     line.title = title_of(topology.components[part.index].spec->title);
+    line.is_placeholder = component.spec->cost && has_placeholder(topology, *component.spec->cost);
   } else if (part.kind == PricedItemKind::extra) {
     const CostSpec& extra = topology.costs.spec.extras[part.index];
     line.name = extra.name.name;
     line.title = title_of(extra.title);
+    line.is_placeholder = has_placeholder(topology, extra);
   } else {
     line.name = topology.crews[part.index].name;
+    line.is_placeholder = has_placeholder(topology, *topology.crews[part.index].spec.cost);
   }
   return line;
 }
@@ -138,6 +149,7 @@ std::vector<PartCosts> list_single_parts(const CompiledDesign& design, const Cos
 void add_to_line(const PartCosts& part, PartCosts& line) {
   line.quantity += part.quantity;
   if (line.per_host != part.per_host) line.per_host = 0;
+  line.is_placeholder = line.is_placeholder || part.is_placeholder;
   line.owned_quantity += part.owned_quantity;
   line.replacement_count += part.replacement_count;
   line.purchases += part.purchases;

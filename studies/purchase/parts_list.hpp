@@ -22,6 +22,7 @@ struct PartCosts {
   std::size_t owned_quantity = 0;  ///< the part of `quantity` that is already owned
   std::size_t per_host = 0;        ///< of disks, if several hosts have as many each
   bool is_on_demand = false;       ///< autoscaled: `quantity` is the maximum, and amounts are means
+  bool is_placeholder = false;     ///< a price of it is not yet a quote
   double unit_price = 0.0;
   double unit_running_cost_per_year = 0.0;
   double unit_salvage_value = 0.0;

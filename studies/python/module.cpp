@@ -16,11 +16,16 @@
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/markup.hpp"
+#include "studies/report/format/output_file.hpp"
+#include "studies/report/format/output_options.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/factor.hpp"
+#include "studies/study/definition/plain_numbers.hpp"
 #include "studies/study/solved_design.hpp"
+#include "studies/study/store/store.hpp"
+#include "studies/study/study_identity.hpp"
 #include "studies/version/version.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/editing/text/document_edit.hpp"
@@ -97,19 +102,34 @@ YamlValue to_yaml(const py::handle& value) {
   return node;
 }
 
+/// A loop over one value may go far from the topology's own, so only a thousandfold is refused.
+void check_scale_of_si_numbers(const std::vector<double>& numbers, const DocumentPath& path,
+                               const LoadResult& topology) {
+  const std::optional<ScaleMismatch> mismatch = find_scale_mismatch(numbers, path, topology);
+  if (!mismatch) return;
+  const std::string text =
+      fmt::format("{}: {}\nhint: write its unit, as in \"{}\" or \"{}\"", join(path.keys, "."),
+                  mismatch->message.english(), mismatch->in_likely_unit, mismatch->in_si_unit);
+  if (mismatch->ratio > 1000) throw std::invalid_argument(text);
+  if (PyErr_WarnEx(PyExc_UserWarning, text.c_str(), 1) != 0) throw py::error_already_set();
+}
+
 /// Gives the plain numbers in `value`, which is at `path` in `root`, the SI unit of their keys.
-void add_si_units(const py::handle& value, const KeyPath& path, YamlValue& root) {
+void add_si_units(const py::handle& value, const KeyPath& path, const LoadResult& original,
+                  YamlValue& root) {
   for (const auto& [key, inner] :
        py::isinstance<py::dict>(value) ? value.cast<py::dict>() : py::dict()) {
     KeyPath inner_path = path;
     inner_path.push_back(py::str(key));
-    add_si_units(inner, inner_path, root);
+    add_si_units(inner, inner_path, original, root);
   }
   if (PyNumber_Check(value.ptr()) == 0) return;
   const std::string number = to_yaml(value).text;
   for (const DocumentPath& found : find_document_paths(root, join(path, ".")).paths) {
     const std::string text = with_unit(number, kSiUnit, found.parameter);
-    if (text != number) apply_changes({{found.keys, {YamlValue::Kind::scalar, text}, {}}}, root);
+    if (text == number) continue;
+    check_scale_of_si_numbers({*parse_number(number).value}, found, original);
+    apply_changes({{found.keys, {YamlValue::Kind::scalar, text}, {}}}, root);
   }
 }
 
@@ -298,7 +318,7 @@ class PyTopology {
       }
       for (const DocumentPath& path : paths) {
         apply_changes({{path.keys, to_yaml(value), {}}}, root);
-        add_si_units(value, path.keys, root);
+        add_si_units(value, path.keys, loaded_, root);
       }
     }
     const py::object copy = py::module_::import("copy").attr("deepcopy")(values);
@@ -306,13 +326,16 @@ class PyTopology {
                       changes_ + py::make_tuple(copy));
   }
 
-  /// `Fixed` says how a given number of runs is simulated.
-  template <Sampling Fixed>
+  void check_plain_numbers(const std::string& path, const std::vector<double>& numbers) const {
+    for (const DocumentPath& found : find_document_paths(loaded_.root, path).paths)
+      check_scale_of_si_numbers(numbers, found, loaded_);
+  }
+
   PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
                 const py::object& confidence, unsigned threads, bool steady_state, bool outcomes,
                 const py::object& precision, const std::string& precision_of) const {
     Campaign campaign = default_campaign(topology());
-    campaign.sampling = runs ? (outcomes ? Sampling::fixed_run_count : Fixed) : Sampling::as_needed;
+    campaign.sampling = runs || outcomes ? Sampling::fixed_run_count : Sampling::as_needed;
     campaign.runs = runs.value_or(campaign.runs);
     if (!precision.is_none()) {
       campaign.precision = to_si_value(precision, Dimension::fraction, "precision");
@@ -333,7 +356,7 @@ class PyTopology {
     campaign.steady_state = steady_state;
     campaign.checks_assumptions = true;
     campaign.measure_options.record_each_run = outcomes;
-    if (outcomes && !runs) {
+    if (outcomes && !runs && campaign.precision) {
       throw std::invalid_argument("outcomes=True needs a number of runs, such as runs=10000");
     }
     std::atomic<std::uint64_t> runs_done = 0;
@@ -447,30 +470,32 @@ void define_results(const py::module_& m) {
            "Requires run(…, outcomes=True).");
 }
 
-py::class_<PyTopology> define_run(py::class_<PyTopology> type) {
-  return type
-      .def(
-          "run",
-          [](const PyTopology& topology, const py::object& horizon, std::uint64_t seed,
-             const py::object& confidence, unsigned threads, bool steady_state, bool outcomes,
-             const py::object& precision, const std::string& precision_of) {
-            return topology.run<Sampling::with_rare_events>(
-                precision.is_none() ? std::optional(Campaign().runs) : std::nullopt, horizon, seed,
-                confidence, threads, steady_state, outcomes, precision, precision_of);
-          },
-          py::kw_only(), py::arg("horizon") = "1y", py::arg("seed") = 1,
-          py::arg("confidence") = 0.95, py::arg("threads") = 0, py::arg("steady_state") = false,
-          py::arg("outcomes") = false, py::arg("precision") = py::none(),
-          py::arg("precision_of") = "unavailability",
-          "Simulates 10,000 runs, then samples rare events unless outcomes=True. With a precision, "
-          "such as 0.05, simulates until it is reached, like `nines run --precision`.")
-      .def("run", &PyTopology::run<Sampling::fixed_run_count>, py::arg("runs"),
-           py::arg("horizon") = "1y", py::arg("seed") = 1, py::arg("confidence") = 0.95,
-           py::arg("threads") = 0, py::arg("steady_state") = false, py::arg("outcomes") = false,
-           py::arg("precision") = py::none(), py::arg("precision_of") = "unavailability",
-           "Simulates the given number of Monte Carlo runs, like `nines run --runs N`. With "
-           "runs=None, chooses the number itself and uses rare-event sampling if needed, like "
-           "`nines run`.");
+/// Writes the files of a job, or none if one of them must not be replaced.
+void write_job_files(const std::map<std::filesystem::path, py::bytes>& contents, bool force) {
+  using namespace report;
+  std::vector<std::pair<OutputFile, std::string>> files;
+  try {
+    for (const auto& [path, content] : contents) {
+      std::filesystem::create_directories(path.parent_path());
+      const OutputKind kind = path.extension() == ".yaml" ? kInputOfJob : kDataOfJob;
+      files.emplace_back(OutputFile(path, kind, force ? Overwrite::forced : Overwrite::own_output),
+                         content);
+    }
+  } catch (const UsageError& error) {
+    const Message message = message_of(error).replacing("--force", Message("force=True"));
+    PyErr_SetString(PyExc_FileExistsError, message.english().c_str());
+    throw py::error_already_set();
+  }
+  for (auto& [file, content] : files) file.write(std::move(content));
+}
+
+/// True if each design in the store is that of the study, with the same runs.
+bool store_holds_study(const std::filesystem::path& store, const std::string& path_or_name) {
+  const py::gil_scoped_release release_gil;
+  const LoadedStudy asked = load_study_file(
+      std::filesystem::exists(path_or_name) ? path_or_name : study_library_path(path_or_name));
+  const StudySourceTexts stored = Store::open(store, Store::Access::read).study_source_texts();
+  return asked.study && change_since(stored, asked) == StudyChange::none;
 }
 
 }  // namespace
@@ -481,9 +506,18 @@ PYBIND11_MODULE(_core, m) {
   using namespace nines::python;
   m.attr("version") = version();
   m.def("si_value", &parse_si_value, py::arg("text"));
+  m.def("write_job_files", &write_job_files);
+  m.def("store_holds_study", &store_holds_study);
 
   define_results(m);
-  define_run(py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated."))
+  py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated.")
+      .def("run", &PyTopology::run, py::arg("runs") = py::none(), py::arg("horizon") = "1y",
+           py::arg("seed") = 1, py::arg("confidence") = 0.95, py::arg("threads") = 0,
+           py::arg("steady_state") = false, py::arg("outcomes") = false,
+           py::arg("precision") = py::none(), py::arg("precision_of") = "unavailability",
+           "Does what `nines run` does with these options. Without `runs`, it chooses their number "
+           "and samples rare events, until a precision such as 0.05 is reached if one is given.")
+      .def("_check_plain_numbers", &PyTopology::check_plain_numbers)
       .def(py::pickle([](const PyTopology& t) { return t.pickled(); }, &PyTopology::unpickled))
       .def("__repr__", [](const PyTopology& t) { return "<Topology " + t.summary() + ">"; })
       .def("_repr_html_",

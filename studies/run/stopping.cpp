@@ -190,7 +190,7 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
                  return service.runs_with_outage >= kMinRunsWithOutage &&
                         is_narrow(estimate_precision_measure(system, campaign, summary, service));
                }) &&
-           (topology == nullptr || campaign.stops_despite_undersampling ||
+           (topology == nullptr ||
             runs_to_clear_warnings(*topology, system, campaign, summary) == 0);
   }
   return all_reach_precision(interim_estimates(system, campaign, summary, EstimateDetail::all),

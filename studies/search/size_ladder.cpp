@@ -14,7 +14,6 @@ namespace {
 
 /// Beyond the fewest hosts that pass. More would only help against failures that no rule names.
 constexpr std::size_t kMaxExtraHosts = 2;
-constexpr std::size_t kMaxSizedParts = 4000;
 /// A size that fails with this many units more than its bound has another fault than its size.
 constexpr std::size_t kMaxUnitsBeyondBound = 12;
 constexpr std::size_t kMaxCheaperSizesTried = 8;
@@ -171,16 +170,26 @@ std::optional<ClusterSize> with_fewer_disks(const SizedCluster& cluster, const C
   return best;
 }
 
+bool retires_owned_parts(const SizedCluster& cluster, const ClusterSize& size) {
+  for (std::size_t a = 0; a < size.arrays.size(); ++a) {
+    if (cluster.arrays[a].disks.owned > 0 && size.arrays[a].model != 0) return true;
+  }
+  return cluster.hosts && cluster.hosts->owned > 0 && size.host_model != 0;
+}
+
 /// Equal prices must tie, however they were summed.
 double rounded_price(double price) { return std::round(1e4 * price); }
 
 }  // namespace
 
-SizeLadder::SizeLadder(LoadResult design, const std::atomic<bool>* interrupted)
+SizeLadder::SizeLadder(LoadResult design, const std::atomic<bool>* interrupted, OwnedModels owned)
     : design_(std::move(design)), interrupted_(interrupted), sizing_(find_sizing(design_)) {
   ladders_.resize(sizing_.clusters.size());
   for (std::size_t c = 0; c < ladders_.size(); ++c) {
-    for (ClusterSize& kind : kinds_of_sizes(sizing_.clusters[c])) enqueue(c, std::move(kind));
+    for (ClusterSize& kind : kinds_of_sizes(sizing_.clusters[c])) {
+      if (owned == OwnedModels::may_change || !retires_owned_parts(sizing_.clusters[c], kind))
+        enqueue(c, std::move(kind));
+    }
   }
   if (!ladders_.empty()) open_.emplace(0.0, std::vector<std::size_t>(ladders_.size(), 0));
 }
@@ -427,8 +436,8 @@ std::vector<Message> SizeLadder::explain_size(const LoadResult& design) const {
   return reasons;
 }
 
-std::optional<LoadResult> with_enough_room(const LoadResult& design) {
-  SizeLadder ladder(design, nullptr);
+std::optional<LoadResult> with_enough_room(const LoadResult& design, OwnedModels owned) {
+  SizeLadder ladder(design, nullptr, owned);
   const std::optional<DesignSize> size = ladder.at(0);
   if (!size) return std::nullopt;
   LoadResult sized = ladder.apply(design, *size);

@@ -16,13 +16,20 @@
 
 namespace nines {
 
+/// The most hosts and disks, together, that the ladder gives one cluster.
+inline constexpr std::size_t kMaxSizedParts = 4000;
+
 /// One for each cluster.
 using DesignSize = std::vector<ClusterSize>;
+
+/// Whether hosts and disks of which some are owned may change their model, which retires those.
+enum class OwnedModels : unsigned char { may_change, stay };
 
 class SizeLadder {
  public:
   /// `design` must be valid, except that it may be too small (see `lacks_only_room`).
-  SizeLadder(LoadResult design, const std::atomic<bool>* interrupted);
+  SizeLadder(LoadResult design, const std::atomic<bool>* interrupted,
+             OwnedModels owned = OwnedModels::may_change);
 
   const Sizing& sizing() const { return sizing_; }
   /// Returns the size at this position, or nullopt past the last. A size is left out if a cheaper
@@ -70,6 +77,6 @@ class SizeLadder {
 };
 
 /// Returns the cheapest size of a design that `lacks_only_room` which keeps the rules, if any does.
-std::optional<LoadResult> with_enough_room(const LoadResult& design);
+std::optional<LoadResult> with_enough_room(const LoadResult& design, OwnedModels owned);
 
 }  // namespace nines

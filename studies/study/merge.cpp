@@ -31,22 +31,12 @@ void check_same_study(const LoadedStudy& first, const Store& shard) {
       shard.path(), mismatch));
 }
 
-/// Returns whether the shards were run without rare-event sampling, or nullopt if all predate it.
-/// Throws `StoreError` if they disagree.
-std::optional<bool> is_rare_event_sampling_disabled(const std::vector<Store>& shards) {
-  std::optional<bool> plain;
-  for (const Store& shard : shards) {
-    const StudySourceTexts texts = shard.study_source_texts();
-    if (texts.stops_despite_sampling_warnings) continue;
-    if (plain && *plain != texts.rare_event_sampling_disabled) {
-      throw StoreError(fmt::format(
-          "{}: this shard and the first differ in whether they use rare-event sampling\n"
-          "hint: run either all shards or none with --no-rare-events",
-          shard.path()));
-    }
-    plain = texts.rare_event_sampling_disabled;
-  }
-  return plain;
+void check_same_sampling(const LoadedStudy& first, const Store& shard) {
+  if (load_stored_study(shard).study->campaign.sampling == first.study->campaign.sampling) return;
+  throw StoreError(
+      fmt::format("{}: this shard and the first differ in whether they use rare-event sampling\n"
+                  "hint: run either all shards or none with --no-rare-events",
+                  shard.path()));
 }
 
 /// Returns the build and the input hash. Results with equal keys can be merged without a replay.
@@ -139,15 +129,10 @@ std::vector<std::uint32_t> copy_reproduced_results(Store& target, ResultArchiver
 StoreMergeResult merge_stores(const std::string& path, const std::vector<Store>& shards,
                               const ReplayVerificationOptions& options) {
   const Store* const single_build_shard = representative_shard_if_builds_match(shards);
-  LoadedStudy loaded =
-      load_stored_study(single_build_shard != nullptr ? *single_build_shard : shards.front());
-  const LoadedStudy first = load_stored_study(shards.front());
-  for (const Store& shard : shards) check_same_study(first, shard);
-  const std::optional<bool> plain = is_rare_event_sampling_disabled(shards);
-  if (single_build_shard == nullptr) {
-    StudySourceTexts texts = with_current_sampling_rules(loaded.texts);
-    texts.rare_event_sampling_disabled = plain.value_or(false);
-    loaded = load_study(std::move(texts));
+  const LoadedStudy loaded = load_stored_study(shards.front());
+  for (const Store& shard : shards) {
+    check_same_study(loaded, shard);
+    check_same_sampling(loaded, shard);
   }
   DesignCache designs(loaded);
   StoreMergeResult merged;

@@ -1,14 +1,32 @@
 #include "studies/study/mpi_api.hpp"
 
 #include <cstdlib>
+#include <filesystem>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
+#include <unistd.h>
+
+#include "engine/base/subprocess.hpp"
 #include "nines_libraries.hpp"
 
 namespace nines {
 namespace {
+
+/// Returns the paths that `library` has if it is installed with the launcher, as conda does it
+/// without telling the loader. The launcher, or its proxy on this node, is the parent process.
+std::vector<std::string> paths_beside_launcher(const std::string& library) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  std::vector<std::string> paths;
+  for (const fs::path& program :
+       {fs::read_symlink("/proc/" + std::to_string(getppid()) + "/exe", error),
+        fs::path(find_program_on_path("mpirun").value_or(""))}) {
+    if (program.is_absolute()) paths.push_back(program.parent_path() / "../lib" / library);
+  }
+  return paths;
+}
 
 /// Returns the libraries to try, in order. An mpirun works only with the library of its own family.
 std::vector<std::string> mpi_library_candidates() {
@@ -18,9 +36,11 @@ std::vector<std::string> mpi_library_candidates() {
   const auto is_set = [](const char* variable) { return std::getenv(variable) != nullptr; };
   std::vector<std::string> files;
   if (is_set("OMPI_COMM_WORLD_SIZE")) {
-    files = {open_mpi, kMpiLibraryPath};
+    files = paths_beside_launcher(open_mpi);
+    files.insert(files.end(), {open_mpi, kMpiLibraryPath});
   } else if (is_set("MPI_LOCALNRANKS")) {  // set by Hydra, the mpirun of MPICH
-    files = {mpich, debian_mpich, kMpiLibraryPath};
+    files = paths_beside_launcher(mpich);
+    files.insert(files.end(), {mpich, debian_mpich, kMpiLibraryPath});
   } else if (is_set("PMIX_RANK")) {
     files = {kMpiLibraryPath, open_mpi, mpich, debian_mpich};
   } else {

@@ -41,7 +41,7 @@ void PlanHorizon::update_from_design(const Topology& topology) {
   has_one_off_event_ =
       has_one_off_event_ || has_one_off_event(topology) ||
       std::ranges::any_of(topology.scripted_faults, [](const TopologyScriptedFault& fault) {
-        return schedule_of(fault.spec.schedule()).is_one_off();
+        return schedule_of(*fault.spec.when).is_one_off();
       });
 }
 

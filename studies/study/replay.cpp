@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <future>
+#include <map>
 #include <mutex>
 #include <stdexcept>
 
@@ -20,34 +21,26 @@ namespace {
 /// rate of a rare failure leaves many blocks unchanged.
 constexpr std::size_t kBlocksComparedAcrossBuilds = 8;
 
-std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& results) {
-  std::vector<StoredBlockMetadata> stored = results.store.list_blocks(results.stored_design_index);
+std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& results,
+                                                    const StoredDesignMetadata& design) {
+  std::vector<StoredBlockMetadata> stored = results.store.list_blocks(design.index);
   std::ranges::sort(stored, std::greater{},
                     [](const StoredBlockMetadata& b) { return std::pair(b.size_bytes, b.index); });
-  const bool is_this_build =
-      results.store.find_design(results.stored_design_index).value().last_build_id == build_id();
-  std::size_t plain_left = is_this_build ? 1 : kBlocksComparedAcrossBuilds;
-  std::size_t rare_left = 1;
-  std::size_t typical_left = 1;
+  const bool is_this_build = design.last_build_id == build_id();
+  // By the first index of each kind of block: how many more to replay.
+  std::map<std::uint32_t, std::size_t, std::greater<>> left_by_kind{
+      {0, is_this_build ? 1 : kBlocksComparedAcrossBuilds},
+      {kFirstRareEventBlock, 1},
+      {kFirstTypicalBlock, 1},
+      {kEventTrialBlock, is_this_build ? 0 : 1}};
   std::vector<SerializedBlockResult> blocks;
   for (const StoredBlockMetadata& info : stored) {
-    if (info.index == kEventTrialBlock) continue;  // it is never merged with other blocks
-    std::size_t& others_left = info.index >= kFirstTypicalBlock ? typical_left : rare_left;
-    std::size_t& left = info.index >= kFirstLegacyRareEventBlock ? others_left : plain_left;
+    std::size_t& left = left_by_kind.lower_bound(info.index)->second;
     if (left == 0 || (results.block_filter && !results.block_filter(info))) continue;
     --left;
-    blocks.push_back(results.store.find_block(results.stored_design_index, info.index).value());
+    blocks.push_back(results.store.find_block(design.index, info.index).value());
   }
   return blocks;
-}
-
-/// Returns a block's summary as it was stored before the costs of autoscaled members were itemised.
-RunsSummary without_member_costs(RunsSummary summary) {
-  for (GroupSummary& group : summary.groups) {
-    for (const char* key : {kMemberRunningCost, kMemberPurchases, kMemberPayments})
-      group.extra_measure_sums.erase(key);
-  }
-  return summary;
 }
 
 std::optional<RunsSummary> summary_unless_corrupt(const SerializedBlockResult& block) {
@@ -61,23 +54,18 @@ std::optional<RunsSummary> summary_unless_corrupt(const SerializedBlockResult& b
 bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
                                  const SerializedBlockResult& stored,
                                  const std::atomic<bool>& interrupted) {
-  const bool is_legacy_rare_event_block =
-      stored.block_index >= kFirstLegacyRareEventBlock && stored.block_index < kFirstRareEventBlock;
-  if (is_legacy_rare_event_block) return false;
   try {
     const std::vector<SerializedBlockResult> replayed =
         StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
     if (replayed.empty() || replayed.front().runs != stored.runs) return false;
-    if (stored.block_index == kSolutionBlock)
+    if (stored.block_index == kSolutionBlock || stored.block_index == kEventTrialBlock)
       return replayed.front().serialized_summary == stored.serialized_summary;
     RunsSummary summary = deserialize_summary(replayed.front().serialized_summary);
     const std::optional<RunsSummary> old = summary_unless_corrupt(stored);
-    // Blocks of an older byte format lack measures, and cannot be merged with new ones.
-    if (!old || serialize_summary(*old) != stored.serialized_summary) return false;
+    if (!old) return false;
     // Another build may need more or fewer events for the same results, or add in another order.
     summary.event_count = old->event_count;
-    return are_equal_but_for_rounding(summary, *old) ||
-           are_equal_but_for_rounding(without_member_costs(std::move(summary)), *old);
+    return are_equal_but_for_rounding(summary, *old);
   } catch (const InvalidDesignError&) {
     return false;
   }
@@ -136,12 +124,15 @@ std::vector<bool> verify_by_replay(DesignCache& designs,
   const auto work = [&] {
     for (std::unique_lock lock(mutex); next < results.size() && !interrupted;) {
       const std::size_t i = next++;
-      const std::vector<SerializedBlockResult> blocks = blocks_to_replay(results[i]);
+      const StoredDesignMetadata design =
+          results[i].store.find_design(results[i].stored_design_index).value();
+      const std::vector<SerializedBlockResult> blocks = blocks_to_replay(results[i], design);
       lock.unlock();
-      const bool is_equal = std::ranges::all_of(blocks, [&](const SerializedBlockResult& block) {
-        return replay_matches_stored_block(designs, results[i].current_design_index, block,
-                                           interrupted);
-      });
+      const bool is_equal = design.is_of_this_release() &&
+                            std::ranges::all_of(blocks, [&](const SerializedBlockResult& block) {
+                              return replay_matches_stored_block(
+                                  designs, results[i].current_design_index, block, interrupted);
+                            });
       lock.lock();
       reproduced[i] = is_equal;
       const double share = static_cast<double>(++done) / static_cast<double>(results.size());

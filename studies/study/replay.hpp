@@ -30,9 +30,10 @@ class ReplayInterrupted : public std::runtime_error {
   ReplayInterrupted() : std::runtime_error("stopped while checking stored results") {}
 };
 
-/// Returns, for each of `results`, whether this build reproduces it. Replays the largest blocks,
-/// which have the most events: one of rare-event sampling, one with typical values, and one of
-/// plain Monte Carlo (up to eight if another build wrote them). Throws `ReplayInterrupted`.
+/// Returns, for each of `results`, whether this build reproduces it. Replays the largest blocks of
+/// each kind, which have the most events. The results of another release never count as reproduced:
+/// a sample could miss a corrected rare case, and a full replay saves nothing. Throws
+/// `ReplayInterrupted`.
 std::vector<bool> verify_by_replay(DesignCache& designs,
                                    const std::vector<StoredDesignLocation>& results,
                                    const ReplayVerificationOptions& options);

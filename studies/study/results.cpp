@@ -167,20 +167,21 @@ void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_
   store.for_each_response_time_distribution(design, [&](const std::string& encoded) {
     decode_response_distributions(encoded, compiled_design_->system->services);
   });
-  const std::optional<std::string> stored_stop_reason =
-      store.find_design(design).value_or(StoredDesignMetadata{}).stop_reason;
-  if (stored_stop_reason && outcome_.needs_rare_cause_check &&
-      !store.find_block(design, kFirstRareEventBlock)) {
-    // An earlier release finished this design with its legacy method of rare-event sampling.
-    applies_stopping_rule_ = outcome_.needs_rare_cause_check = false;
-    rare_event_blocks_.first_block = kFirstLegacyRareEventBlock;
-  }
+  const StoredDesignMetadata stored = store.find_design(design).value_or(StoredDesignMetadata{});
+  if (!stored.is_of_this_release()) applies_stopping_rule_ = false;
   store.for_each_block(design, [&](const SerializedBlockResult& block) { add_block(block); });
-  if (is_done_ || !stored_stop_reason) return;
-  // Another version of nines finished the design by its own stopping rule, so merge all blocks.
+  if (!is_done_ && (stored.stop_reason || !stored.is_of_this_release()))
+    merge_all_blocks_of(stored, store.find_block(design, kFirstRareEventBlock).has_value());
+}
+
+/// Takes the results as they are, because another version chose them by its own stopping rule.
+void DesignResultAccumulator::merge_all_blocks_of(const StoredDesignMetadata& stored,
+                                                  bool has_rare_event_blocks) {
   applies_stopping_rule_ = false;
+  has_started_rare_event_check_ = has_rare_event_blocks;
+  if (!has_rare_event_blocks) outcome_.needs_rare_cause_check = false;
   monte_carlo_blocks_.requested = max_blocks();
-  rare_event_blocks_.requested = kFirstLegacyRareEventBlock;
+  rare_event_blocks_.requested = kFirstTypicalBlock - kFirstRareEventBlock;
   merge_ready_blocks();
   request_typical_runs();
   request_event_trials();
@@ -188,8 +189,10 @@ void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_
   monte_carlo_blocks_.requested = rare_event_blocks_.requested = typical_blocks_.requested =
       event_trial_block_.requested = 0;
   outcome_.stop_reason =
-      stored_stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
-  is_done_ = monte_carlo_blocks_.merged > 0;
+      stored.stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
+  // Shards that split the runs of a design mark none as finished.
+  const bool has_all_runs = summary().runs >= max_runs_ && !has_rare_event_blocks;
+  is_done_ = monte_carlo_blocks_.merged > 0 && (stored.stop_reason || has_all_runs);
 }
 
 void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
@@ -233,8 +236,7 @@ void DesignResultAccumulator::apply_stopping_rule() {
     outcome_.stop_reason = StopReason::precision;
   }
   if (has_pending_blocks()) return;
-  if (samples_rare_events(campaign.sampling) && !campaign.has_legacy_assessment)
-    request_typical_runs();
+  if (samples_rare_events(campaign.sampling)) request_typical_runs();
   if (wants_event_trials(campaign)) request_event_trials();
   is_done_ = !has_pending_blocks();
 }
@@ -248,7 +250,7 @@ Assessment DesignResultAccumulator::assessment(
   Campaign campaign = compiled_design_->campaign;
   // A design that a plan has only screened is judged like any other plain runs.
   if (!has_started_rare_event_check_ && !outcome_.needs_rare_cause_check &&
-      !campaign.has_legacy_assessment && !outcome_.rare_event_summary)
+      !outcome_.rare_event_summary)
     campaign.sampling = Sampling::fixed_run_count;
   SimulatedDesign design{compiled_design_->topology.get(), *compiled_design_->system, campaign,
                          outcome_, std::move(rare_cause_check)};

@@ -76,6 +76,7 @@ class DesignResultAccumulator {
   std::shared_ptr<const RunsSummary> pop_next_block(BlockCounters& sequence);
   void add_rare_event_block(const RunsSummary& block);
   void merge_ready_blocks();
+  void merge_all_blocks_of(const StoredDesignMetadata& stored, bool has_rare_event_blocks);
   void apply_stopping_rule();
   void apply_monte_carlo_stopping_rule();
 

@@ -1,5 +1,7 @@
 #include "studies/study/resume.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "engine/base/text.hpp"
@@ -29,17 +31,15 @@ LoadedStudy load_stored_study(const Store& store) {
   return loaded;
 }
 
-bool is_store_finished(Store& store, DesignCache& designs) {
+bool is_finished_by_this_build(Store& store, const LoadedStudy& study) {
+  const auto is_verified = [&](const StoredDesignMetadata& design) {
+    return design.simulator_versions.empty() ||
+           is_design_verified_by_this_build(store, design, study);
+  };
+  if (!std::ranges::all_of(store.designs(), is_verified)) return false;
+  DesignCache designs(study);
   if (store.shard() == StoreShard{}) return store.count_finished_designs() == designs.size();
   return StudyScheduler(designs, &store, store.shard(), {}).is_done();
-}
-
-StudySourceTexts with_current_sampling_rules(StudySourceTexts texts) {
-  // In a store with legacy stopping, rare-event sampling is off only because its release lacked it.
-  if (texts.stops_despite_sampling_warnings) texts.rare_event_sampling_disabled = false;
-  texts.stops_despite_sampling_warnings = texts.has_legacy_assessment = false;
-  texts.undersampling_widens_differences = texts.splits_frequent_and_rare_impact = true;
-  return texts;
 }
 
 bool is_design_verified_by_this_build(const Store& store, const StoredDesignMetadata& design,

@@ -10,13 +10,8 @@ namespace nines {
 /// a plan or is damaged, or if the study does not load.
 LoadedStudy load_stored_study(const Store& store);
 
-/// Returns whether nothing is left to simulate, by the rules of the release that wrote the store.
-/// `designs` are those of the store's own study.
-bool is_store_finished(Store& store, DesignCache& designs);
-
-/// Returns `texts` with the compatibility flags of older stores reset, so that a resumed study
-/// samples and stops as a new one would.
-StudySourceTexts with_current_sampling_rules(StudySourceTexts texts);
+/// True if nothing is left to simulate or to replay. `study` is the store's own.
+bool is_finished_by_this_build(Store& store, const LoadedStudy& study);
 
 /// True if this build wrote or replayed the design, and the topology's `input_hash` is unchanged.
 bool is_design_verified_by_this_build(const Store& store, const StoredDesignMetadata& design,

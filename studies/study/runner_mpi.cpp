@@ -2,8 +2,11 @@
 #include <chrono>
 #include <cstdlib>
 #include <exception>
+#include <stdexcept>
 #include <string_view>
 #include <thread>
+
+#include <fmt/format.h>
 
 #include "engine/base/bytes.hpp"
 #include "studies/study/mpi_api.hpp"
@@ -11,12 +14,19 @@
 
 namespace nines {
 
+namespace {
+
+/// Returns the number of ranks that mpirun or srun has exported, or null.
+const char* rank_count_of_launcher() {
+  const char* const of_open_mpi = std::getenv("OMPI_COMM_WORLD_SIZE");
+  return of_open_mpi != nullptr ? of_open_mpi : std::getenv("PMI_SIZE");
+}
+
+}  // namespace
+
 bool is_mpi_job() {
-  // Read the rank count that mpirun and srun export. Initialising MPI just to ask would take 0.1 s,
-  // and fails where networking is not allowed.
-  for (const char* name : {"OMPI_COMM_WORLD_SIZE", "PMI_SIZE"}) {
-    if (const char* size = std::getenv(name)) return std::string_view(size) != "1";
-  }
+  // Initialising MPI just to ask would take 0.1 s, and fails where networking is not allowed.
+  if (const char* const count = rank_count_of_launcher()) return std::string_view(count) != "1";
   // An interactive shell under srun also has a rank, but it is the only task.
   const char* const tasks = std::getenv("SLURM_STEP_NUM_TASKS");
   return std::getenv("PMIX_RANK") != nullptr &&
@@ -130,6 +140,13 @@ MpiSession::MpiSession() {
   mpi_api().init(nullptr, nullptr, MpiApi::kThreadFunneled, &provided);
   mpi_api().get_rank(mpi_api().world, &rank_);
   mpi_api().get_size(mpi_api().world, &size_);
+  const char* const started = rank_count_of_launcher();
+  if (started == nullptr || started == std::to_string(size_)) return;
+  mpi_api().finalize();
+  throw std::runtime_error(fmt::format(
+      "the launcher started {} ranks, but the MPI library sees {}: it belongs to another MPI\n"
+      "hint: add the folder of the launcher's own library to LD_LIBRARY_PATH",
+      started, size_));
 }
 
 MpiSession::~MpiSession() { mpi_api().finalize(); }

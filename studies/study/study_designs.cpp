@@ -55,6 +55,23 @@ std::string format_design_errors(const LoadedStudy& loaded, std::size_t design,
                      hint.empty() ? "" : "hint: " + without_control_characters(hint) + "\n");
 }
 
+/// Returns the warnings of a table's row that are not among `known`, and adds them to it.
+std::string format_new_warnings(const LoadedStudy& loaded, std::size_t design,
+                                const LoadResult& valid, std::vector<Diagnostic>& known) {
+  constexpr std::size_t kMaxWarningsShown = 5;
+  const std::size_t line = loaded.study->designs[design].table_line;
+  std::string out;
+  for (const Diagnostic& warning : valid.warnings) {
+    if (line == 0 || known.size() >= loaded.base_topology->warnings.size() + kMaxWarningsShown ||
+        std::ranges::count(known, warning.message, &Diagnostic::message) > 0)
+      continue;
+    known.push_back(warning);
+    out += fmt::format("{}:{}: warning: design {}: {}\n", loaded.texts.table_path, line, design + 1,
+                       without_control_characters(warning.message.english()));
+  }
+  return out;
+}
+
 /// Returns the entries that `changes` remove, with ranges expanded to their new sizes.
 std::vector<std::string> removed_names(const std::vector<DocumentChange>& changes) {
   std::vector<std::string> names;
@@ -305,7 +322,9 @@ std::string validate_designs(LoadedStudy& loaded_study,
   const Study& study = *loaded_study.study;
   LoadResult& base = *loaded_study.base_topology;
   constexpr std::size_t kMaxErrorsShown = 5;
-  std::string out;
+  std::string out = format_diagnostics(
+      loaded_study.table_warnings, {loaded_study.texts.table_path, loaded_study.texts.table_text});
+  std::vector<Diagnostic> known_warnings = base.warnings;
   std::size_t invalid = 0;
   std::string currency = base.topology->costs.currency;
   for (std::size_t d = 0; d < study.designs.size(); ++d) {
@@ -323,6 +342,7 @@ std::string validate_designs(LoadedStudy& loaded_study,
       continue;
     }
     if (loaded.topology) {
+      out += format_new_warnings(loaded_study, d, loaded, known_warnings);
       const auto has_service = [&](const TopologyService& service) {
         return std::ranges::any_of(loaded.topology->services, [&](const TopologyService& other) {
           return other.name == service.name;

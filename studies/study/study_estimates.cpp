@@ -1,6 +1,7 @@
 #include "studies/study/study_estimates.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -20,19 +21,6 @@ namespace {
 // every export.
 constexpr std::size_t kMaxDesignsForRareCauseCheck = 16;
 
-Estimates without_warnings(Estimates estimates) {
-  for (ServiceEstimates& service : estimates.services) {
-    service.warnings.clear();
-    service.are_all_causes_sampled = true;
-    service.effective_runs = kNever;
-    service.unforeseen_cut_set_downtime_share = {0.0, 0.0, 0.0};
-  }
-  for (GroupEstimates& group : estimates.groups) {
-    if (group.losses) group.losses->warnings.clear();
-  }
-  return estimates;
-}
-
 std::vector<DesignDifference> exact_differences(const Estimates& reference,
                                                 const Estimates& design) {
   std::vector<DesignDifference> differences;
@@ -50,6 +38,24 @@ std::vector<DesignDifference> exact_differences(const Estimates& reference,
   return differences;
 }
 
+/// Returns `saved` in the order of `derived`. Of the rows that only `derived` has, it adds the
+/// sampling warnings, because a store does not keep them all.
+std::vector<NamedEstimate> saved_rows_in_order_of(const std::vector<NamedEstimate>& saved,
+                                                  const std::vector<NamedEstimate>& derived) {
+  std::map<std::pair<std::string, std::string>, NamedEstimate> unlisted;
+  for (const NamedEstimate& row : saved) unlisted[{row.service_or_group, row.measure}] = row;
+  std::vector<NamedEstimate> rows;
+  for (const NamedEstimate& row : derived) {
+    if (auto found = unlisted.extract({row.service_or_group, row.measure})) {
+      rows.push_back(std::move(found.mapped()));
+    } else if (row.measure.starts_with(kSamplingWarningKey)) {
+      rows.push_back(row);
+    }
+  }
+  for (auto& [key, row] : unlisted) rows.push_back(std::move(row));
+  return rows;
+}
+
 }  // namespace
 
 StudyEstimates estimate_study(
@@ -62,8 +68,6 @@ StudyEstimates estimate_study(
                     "hint: nines study merge all.db {} … combines the shards",
                     store.path(), shard.number, shard.count, shell_quote_path(store.path())));
   }
-  const bool keeps_warnings = finished == FinishedEstimates::recomputed ||
-                              store.study_source_texts().undersampling_widens_differences;
   StudyEstimates study_estimates;
   std::unique_ptr<DesignResultAccumulator> reference;
   Estimates reference_estimates;
@@ -73,6 +77,7 @@ StudyEstimates estimate_study(
     design.index = d;
     if (stored.simulator_versions != version_with_commit())
       design.other_simulator_versions = stored.simulator_versions;
+    design.is_of_this_release = stored.is_of_this_release();
     std::unique_ptr<DesignResultAccumulator> result;
     try {
       result = std::make_unique<DesignResultAccumulator>(designs.get(d));
@@ -91,18 +96,18 @@ StudyEstimates estimate_study(
     if (design.runs > 0) {
       const CompiledDesign& compiled = result->compiled_design();
       std::optional<CampaignOutcome> check;
-      if (keeps_warnings && design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
+      if (design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
         check = check_for_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
                                       result->outcome());
       }
       design.estimates = result->assessment(EstimateDetail::all, std::move(check));
       if (stored.stop_reason && finished == FinishedEstimates::as_saved) {
-        restore_estimates(*compiled.system->model, store.saved_estimates(stored.index),
-                          design.estimates);
+        std::vector<NamedEstimate> saved = store.saved_estimates(stored.index);
+        restore_estimates(*compiled.system->model, saved, design.estimates);
+        if (!design.other_simulator_versions.empty()) design.saved_rows = std::move(saved);
       }
     }
-    const Estimates compared =
-        keeps_warnings ? design.estimates : without_warnings(design.estimates);
+    const Estimates& compared = design.estimates;
     if (reference && design.runs > 0 && reference->merged_block_count() > 0) {
       design.differences_from_reference = compute_measure_differences(
           {*reference->compiled_design().system, reference_estimates, reference->per_block_means()},
@@ -139,7 +144,6 @@ std::string StudyEstimates::format_other_simulator_versions() const {
 std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
                                          const DesignResultAccumulator& result) {
   const CompiledDesign& compiled = result.compiled_design();
-  if (compiled.campaign.has_legacy_assessment) return flatten_estimates(result.estimates());
   std::optional<CampaignOutcome> check;
   if (designs.size() <= kMaxDesignsForRareCauseCheck &&
       should_check_for_rare_causes(*compiled.system, compiled.campaign, result.outcome()))
@@ -147,10 +151,9 @@ std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
   return flatten_assessment(result.assessment(EstimateDetail::all, std::move(check)));
 }
 
-std::vector<NamedEstimate> rows_to_export(const Study& study, const Assessment& assessment) {
-  std::vector<NamedEstimate> rows = study.campaign.has_legacy_assessment
-                                        ? flatten_estimates(assessment)
-                                        : flatten_assessment(assessment);
+std::vector<NamedEstimate> rows_to_export(const Study& study, const EstimatedDesign& design) {
+  std::vector<NamedEstimate> rows = flatten_assessment(design.estimates);
+  if (!design.saved_rows.empty()) rows = saved_rows_in_order_of(design.saved_rows, rows);
   std::erase_if(rows,
                 [&](const NamedEstimate& row) { return !reports_measure(study, row.measure); });
   return rows;

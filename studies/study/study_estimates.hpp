@@ -17,6 +17,9 @@ struct EstimatedDesign {
   Message invalid_reason;  ///< empty if the design is valid
   std::string
       other_simulator_versions;  ///< empty if only this version of nines simulated the design
+  bool is_of_this_release = true;
+  /// What another version saved of a finished design. Exports list these rows, and not `estimates`.
+  std::vector<NamedEstimate> saved_rows;
   bool is_complete = false;
   StopReason stop_reason = StopReason::interrupt;
   Assessment estimates;
@@ -52,7 +55,7 @@ std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
                                          const DesignResultAccumulator& result);
 
 /// Returns the rows that exports list of a design.
-std::vector<NamedEstimate> rows_to_export(const Study& study, const Assessment& assessment);
+std::vector<NamedEstimate> rows_to_export(const Study& study, const EstimatedDesign& design);
 
 /// True if the study is to report `measure`. Selecting a measure includes its quantiles.
 bool reports_measure(const Study& study, const std::string& measure);

@@ -64,7 +64,6 @@ StudyChange change_since(StudySourceTexts stored, const LoadedStudy& current) {
       stored.catalogue_text == texts.catalogue_text && stored.table_text == texts.table_text &&
       have_same_data_files(stored, texts))
     return StudyChange::none;
-  stored.skips_minimum_work = texts.skips_minimum_work;
   stored.rare_event_sampling_disabled = texts.rare_event_sampling_disabled;
   const LoadedStudy before = load_study(std::move(stored));
   const LoadedStudy after = load_study(texts);

@@ -22,7 +22,7 @@ enum class StudyChange : unsigned char {
   simulation,    ///< designs, runs, seed, horizon or objectives
   topology,
 };
-/// Ignores what the command line or the store's release decided, such as `--no-rare-events`.
+/// Ignores what the command line decided, such as `--no-rare-events`.
 StudyChange change_since(StudySourceTexts stored, const LoadedStudy& current);
 
 }  // namespace nines

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/study/definition/design_table.hpp"
 #include "studies/study/definition/factor_reading.hpp"
@@ -59,7 +60,10 @@ std::optional<Study> read_study_and_table(LoadedStudy& loaded, YamlValue& root,
   if (file == nullptr) return read_study(loaded, root, diagnostics);
   const SourceSpan file_span = file->span;
   Diagnostics of_table;
-  const DesignTable table(loaded.texts.table_text, root, topology, diagnostics, of_table);
+  const DesignTable table(loaded.texts.table_text, root, *loaded.base_topology, diagnostics,
+                          of_table);
+  loaded.missing_units_in_table = table.missing_units();
+  loaded.table_warnings = table.warnings();
   loaded.table_diagnostics = of_table.sorted();
   if (!of_table.empty()) diagnostics.add_error(file_span, "the table of designs has errors");
   if (!diagnostics.empty()) return std::nullopt;
@@ -69,6 +73,13 @@ std::optional<Study> read_study_and_table(LoadedStudy& loaded, YamlValue& root,
 }
 
 }  // namespace
+
+std::vector<std::string> StudySourceTexts::paths() const {
+  std::vector<std::string> all{study_path, topology_path, catalogue_path, table_path};
+  for (const auto& [name, content] : data_files.contents)
+    all.push_back((std::filesystem::path(data_files.directory) / name).string());
+  return all;
+}
 
 LoadedStudy load_study_file(const std::string& path) {
   LoadedStudy failed;
@@ -130,7 +141,10 @@ LoadedStudy load_study_file(const std::string& path) {
     failed.diagnostics = diagnostics.sorted();
     return failed;
   }
-  return load_study(std::move(texts));
+  LoadedStudy loaded = load_study(std::move(texts));
+  append(loaded.table_diagnostics, loaded.missing_units_in_table);
+  if (!loaded.table_diagnostics.empty()) loaded.study.reset();
+  return loaded;
 }
 
 LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {

@@ -29,8 +29,7 @@ BlockFilter make_block_filter(const Campaign& stored, const Campaign& campaign) 
               stored.confidence == campaign.confidence](const StoredBlockMetadata& b) {
     if (b.index == kSolutionBlock) return true;
     if (b.index == kEventTrialBlock) return has_same_confidence;  // it holds intervals
-    if (b.index >= kFirstLegacyRareEventBlock)
-      return samples_rare && b.index >= kFirstRareEventBlock;
+    if (b.runs == 0) return samples_rare;
     const std::uint64_t first = std::uint64_t{b.index} * kRunsPerBlock;
     return first < runs && b.runs == std::min<std::uint64_t>(kRunsPerBlock, runs - first);
   };

@@ -5,10 +5,10 @@
 
 namespace nines {
 
-/// Returns the release number, such as "0.2.0".
+/// Returns the release number, such as "1.2.3".
 std::string version();
 
-/// Returns "0.2.0 (commit 1a2b3c4d)", or the release alone if the commit is not known.
+/// Returns "1.2.3 (commit 1a2b3c4d)", or the release alone if the commit is not known.
 std::string version_with_commit();
 
 /// Returns the linker's hash of this program. Equal hashes guarantee equal simulation results;

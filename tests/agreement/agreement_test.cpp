@@ -216,7 +216,7 @@ TEST(Agreement, SimulationMatchesMarkovChainOnGeneratedTopologies) {
 }
 
 /// Quick mode checks only every fourth example; the recorded results of both methods cover all.
-TEST(Agreement, SimulationMatchesMarkovChainOnExampleTopologies) {
+TEST(Agreement, SLOW_SimulationMatchesMarkovChainOnExampleTopologies) {
   IntervalCoverageTally tally;
   int solved = 0;
   std::vector<std::string> not_solved;

@@ -19,6 +19,7 @@
 
 #include "gui/window/main_window.hpp"
 #include "tests/bench/rack_network.hpp"
+#include "tests/gui/run_settings.hpp"
 
 namespace nines::gui {
 namespace {
@@ -92,7 +93,7 @@ bool report_panning(MainWindow& window, int frames) {
   for (const double zoom : {0.0, 0.5, 1.0}) {
     view.zoom_to_whole_diagram();
     if (zoom > 0) view.zoom_by(zoom / view.transform().m11());
-    window.results_page().start_simulation(2'000'000'000, "1y", 1);
+    nines::gui::test::start_runs(window.results_page(), 2'000'000'000);
     QTest::qWait(500);
     std::vector<double> frame_times_ms;
     for (int i = 0; i < frames; ++i) {
@@ -134,13 +135,13 @@ bool report_playback(MainWindow& window, int frames) {
 
 /// Uses a topology of 500 components as a user would. Returns false if a step failed.
 bool report_event_loop_stalls(MainWindow& window, const QString& path) {
-  std::ofstream(path.toStdString()) << test::rack_network_yaml(500);
+  std::ofstream(path.toStdString()) << nines::test::rack_network_yaml(500);
   window.files().new_document();
   EventLoopStallMeter meter;
   if (!window.open(path) || !window.document().validated_topology()) return false;
   QTest::qWait(100);
   meter.report("opening");
-  window.results_page().start_simulation(100'000, "1y", 1);
+  nines::gui::test::start_runs(window.results_page(), 100'000);
   QScrollBar& scroll_bar = *window.canvas().horizontalScrollBar();
   for (int i = 0; i < 40; ++i) {
     scroll_bar.setValue(scroll_bar.value() + 20);
@@ -207,13 +208,14 @@ int main(int argc, char** argv) {
     component_count == 10
         ? void(window.open_library_topology("web-shop"))
         : window.document().open_text_as_unmodified(
-              QString::fromStdString(test::rack_network_yaml(component_count)), "large.yaml");
+              QString::fromStdString(nines::test::rack_network_yaml(component_count)),
+              "large.yaml");
     window.canvas().viewport()->repaint();
     std::printf("%zu parts on the screen after %lld ms\n", window.scene().component_items().size(),
                 static_cast<long long>(timer.elapsed()));
   }
-  window.document().open_text_as_modified(QString::fromStdString(test::rack_network_yaml(500)), {},
-                                          "large.yaml");
+  window.document().open_text_as_modified(
+      QString::fromStdString(nines::test::rack_network_yaml(500)), {}, "large.yaml");
   // Expand all collapsed stacks, so that every component is drawn.
   for (const char* key : {"domain:rack*", "web"}) window.scene().toggle_expanded(key);
   bool is_ok = report_panning(window, frames);

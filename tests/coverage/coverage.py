@@ -5,7 +5,6 @@
     tests/coverage/coverage.py PROGRAM GRAMMAR --cases N  so many
     tests/coverage/coverage.py PROGRAM GRAMMAR --show N   prints one topology and its options
 
-With --cache FOLDER, it reuses what the same program computed there, so a long test can run in parts.
 
 The grammar (see ../snapshots/grammar.py) makes topologies that combine a frequent, harmless cause with
 a rare, severe one. Odd cases run for a year from new, and only their downtime is judged. Even cases
@@ -14,7 +13,6 @@ run in the steady state, for which the solver also gives lost writes and failed 
 import argparse
 import collections
 import concurrent.futures
-import hashlib
 import itertools
 import json
 import math
@@ -97,25 +95,16 @@ def has_warning(subject):
     return "seldom_seen" in subject or subject.get("unlisted_share", {}).get("value", 0) > 0.01
 
 
-def digest(data):
-    return hashlib.sha256(data).hexdigest()
-
-
-def intervals_of(program, case, cache):
+def intervals_of(program, case):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(case.text)
         file.flush()
 
         def result_of(*arguments):
-            cached = cache and cache / digest(repr((arguments, case.text)).encode())
-            if cached and cached.exists():
-                return json.loads(cached.read_text())
             done = subprocess.run([program, *arguments, file.name, "--json"], capture_output=True, text=True,
                                   check=False)
             if done.returncode != 0:
                 raise RuntimeError(f"case {case.number} ({case.name}): {done.stderr}")
-            if cached:
-                cached.write_text(done.stdout)
             return json.loads(done.stdout)
 
         if case.closed_form:
@@ -168,7 +157,6 @@ def main():
     parser.add_argument("grammar", type=pathlib.Path)
     parser.add_argument("--cases", type=int)
     parser.add_argument("--show", type=int)
-    parser.add_argument("--cache", type=pathlib.Path)
     options = parser.parse_args()
     if options.show:
         case = case_of(options.grammar, options.show)
@@ -177,11 +165,8 @@ def main():
     long_count = int(rules_in(options.grammar).get("long-cases", [500])[0])
     count = options.cases or (long_count if os.environ.get("NINES_LONG") else 12)
     cases = [case_of(options.grammar, number) for number in range(1, count + 1)]
-    cache = options.cache and options.cache / digest(pathlib.Path(options.program).read_bytes())
-    if cache:
-        cache.mkdir(parents=True, exist_ok=True)
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        found = pool.map(lambda case: intervals_of(options.program, case, cache), cases)
+        found = pool.map(lambda case: intervals_of(options.program, case), cases)
         return 0 if judge([interval for some in found for interval in some], len(cases)) else 1
 
 

@@ -85,7 +85,8 @@ def check_scripted_fault(text, result, service, row):
                "--horizon", f"{window_s + DAY_S + 4 * row['outage_s']['p90']:f}s"]
     lengths_s, pairs = [], []
     for seed, component in enumerate(components, 1):
-        fault = f"component: {component}, mode: {mode}, when: {{at: 1min, phase: {window_s}s}}"
+        target = component.removeprefix("domain:")
+        fault = f"of: {target}, mode: {mode}, when: {{at: 1min, phase: {window_s}s}}"
         faulty, plain = (run(t, *options, "--seed", str(seed))
                          for t in (f"{text}\nfaults: [{{{fault}}}]\n", text))
         lengths_s += [added_outage_s(a, b) for a, b in zip(faulty[1], plain[1])

@@ -12,6 +12,7 @@
 
 #include "gui/work/export.hpp"
 #include "studies/report/charts/study_charts.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/widget_details.hpp"
 #include "tests/gui/widget_text.hpp"
 #include "tests/gui/window.hpp"
@@ -304,7 +305,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
   /// Stops a simulation at its first result. Omits the estimates, because the run count varies.
   void interrupt_simulation() {
     ResultsPage& page = window().results_page();
-    page.start_simulation(command_args_[0].toULongLong(), "1y", 1);
+    start_runs(page, command_args_[0].toULongLong());
     EXPECT_TRUE(wait_for([&] { return page.result_without_symmetry_averaging() != nullptr; }));
     window().action("stop")->trigger();
     EXPECT_TRUE(wait_for([&] { return page.job().state() == SimulationJob::State::idle; }));
@@ -322,7 +323,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
 
   void export_and_print_charts() {
     simulate_and_export_charts(input_folder_ + command_args_[0], path_in_home("charts"),
-                               light_theme());
+                               light_theme(), report::Overwrite::forced);
     const QString svg = read_file_bytes(path_in_home("charts/topology.svg"));
     output_lines_ << QString(svg).remove(QRegularExpression("<[^>]*>")).simplified();
     const QDir charts(path_in_home("charts"));

@@ -18,6 +18,7 @@
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "studies/report/format/korean.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/document/document.hpp"
@@ -310,7 +311,7 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   w.open_library_topology("web-shop-two-racks");
   allow_words_in(to_qstring(document().text()));
   for (const std::string& name : library_topology_names()) allow_words_in(to_qstring(name));
-  w.results_page().start_simulation(640, "1y", 1);
+  start_runs(w.results_page(), 640);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   w.structure_panel().start_analysis();

@@ -8,6 +8,7 @@
 #include "gui/style/formatting.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 
@@ -84,7 +85,7 @@ void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   using View = ResultsPage::View;
   w.open_library_topology("web-shop-in-use");
   w.show_page(Page::results);
-  w.results_page().start_simulation(640, "1y", 1);
+  start_runs(w.results_page(), 640);
   for (const auto& [view, name] :
        {std::pair(View::summary, "results"), std::pair(View::estimates, "figures"),
         std::pair(View::load, "load"), std::pair(View::downtime_shares, "shares")}) {

@@ -47,10 +47,9 @@ expect 4 'Installing' --gui
 grep -qx before build/run/CMakeCache.txt
 expect 0 'nines run checkout'
 
-mkdir build/run/gui build/gui
+mkdir build/run/gui
 stub build/run/gui/nines-gui 'echo "nines-gui $*"'
 expect 0 'nines-gui checkout' --gui
-test -x build/gui/gui/nines-gui
 
 # Links lead to the same build. Another compiler, or another folder, starts it anew.
 stub bin/cmake ': >build/run/build.ninja'

@@ -197,7 +197,7 @@ class Package(InFolder):
 
     def test_rows_keep_their_places_without_pandas(self):
         with unittest.mock.patch.dict(sys.modules, pandas=None):
-            results = nines.Study(self.pair, [[60], [math.nan], [-1], [60]], columns=[MTTR],
+            results = nines.Study(self.pair, [[60], [math.nan], [-1], [60]], columns=[MTTR + " (s)"],
                                   method="solve").run()
         self.assertIs(type(results), dict)
         self.assertEqual(list(map(bool, results["problem"])), [False, True, True, False])
@@ -207,19 +207,72 @@ class Package(InFolder):
         def solved(designs, **keys):
             return run_study(nines.Study(self.pair, designs, method="solve", **keys))
 
-        expected = solved({MTTR: [60, 120]})
-        choices = {"repair": {"choices": {1: {MTTR: 60}, "None": {MTTR: 120}}}}
-        self.assertEqual([solved({MTTR: {7: 60, 9: 120}}), solved([{MTTR: 60}, {MTTR: 120}]),
-                          solved([60, 120], columns=[MTTR]),
-                          solved({"other": [1, 2], MTTR: [60, 120]}, columns=[MTTR]),
-                          solved({MTTR: [datetime.timedelta(minutes=m) for m in (1, 2)]}),
+        expected = solved({MTTR: [3600, 7200]})
+        choices = {"repair": {"choices": {1: {MTTR: 3600}, "None": {MTTR: 7200}}}}
+        self.assertEqual([solved({MTTR: {7: 3600, 9: 7200}}), solved([{MTTR: 3600}, {MTTR: 7200}]),
+                          solved([3600, 7200], columns=[MTTR]),
+                          solved({"other": [1, 2], MTTR: [3600, 7200]}, columns=[MTTR]),
+                          solved({MTTR: [datetime.timedelta(hours=m) for m in (1, 2)]}),
                           solved({"repair": [1.0, "None"]}, factors=choices)], [expected] * 6)
         self.assertRaisesRegex(ValueError, "a value for each row", solved, {MTTR: "100"})
 
     def test_a_time_limit_or_a_shard_is_no_error(self):
         study = nines.Study(self.pair, runs=10**8, objectives={"availability": 0.999})
-        self.assertEqual(list(study.run(time_limit=0.5, threads=1)["finished"]), [False])
+        self.assertEqual(list(study.run(time_limit=2, threads=1)["finished"]), [False])
         self.assertIsNone(nines.Study(self.pair, runs=64).run("1.db", shard="1/2"))
+
+    def test_a_time_limit_hides_no_failure(self):
+        nines.Study(self.pair, {MTTR: ["8h", "4h"]}, runs=64).run("shop.db")
+        other = nines.Study(self.pair.change({"groups.web.min_healthy": 2}), {MTTR: ["1h", "2h"]})
+        self.assertRaisesRegex(RuntimeError, "different study", other.run, "shop.db",
+                               time_limit=600)
+        self.assertRaisesRegex(RuntimeError, "missing.yaml", nines.compare, "missing.yaml",
+                               "one-server", time_limit=600)
+        pathlib.Path("out.yaml").write_text(PAIR)
+        self.assertRaisesRegex(RuntimeError, "missing.yaml", nines.plan, "missing.yaml",
+                               output="out.yaml", time_limit=600)
+
+    def test_rows_are_never_joined_to_the_results_of_other_designs(self):
+        nines.Study(self.pair, {MTTR: ["8h", "4h"]}, runs=64).run("shop.db")
+        revised = nines.Study(self.pair, {MTTR: ["1h", "2h"]}, runs=64)
+        self.assertRaisesRegex(RuntimeError, "does not hold the designs", revised.run, "shop.db",
+                               launcher=["true"])
+
+    def test_each_mpi_rank_may_run_a_study_of_its_own(self):
+        script = f"""import os, nines
+hours = 1 + int(os.environ["OMPI_COMM_WORLD_RANK"])
+study = nines.Study(nines.read({PAIR!r}), {{{MTTR!r}: [f"{{hours}}h"]}}, method="solve")
+for _ in range(2):
+    downtime = study.run(f"{{hours}}.db")["shop.unavailability"][0]
+    assert abs(downtime / (hours / (2400 + hours)) ** 2 - 1) < 1e-9
+"""
+        subprocess.run(["mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "2",
+                        sys.executable, "-c", script], check=True,
+                       env={**os.environ, "PYTHONPATH": str(STUDIES / "python")})
+
+    def test_writing_a_job_spares_the_files_of_the_user(self):
+        for hours in ("8h", "4h"):
+            nines.Study(self.pair, {MTTR: [hours]}).write("job")
+        study = nines.Study(self.pair, {MTTR: ["2h"]}, runs=64)
+        for name in ("study.yaml", "designs.csv", "topology/topology.yaml"):
+            next(pathlib.Path("job").glob(name.replace("topology.", "*."))).write_text("# mine\n")
+            before = {path: path.read_bytes() for path in pathlib.Path("job").rglob("*.*")}
+            self.assertRaisesRegex(FileExistsError, "force=True", study.write, "job")
+            self.assertEqual({path: path.read_bytes() for path in before}, before)
+            study.write("job", force=True)
+        self.assertIn("valid", printed("validate", "job/study.yaml"))
+
+    def test_plain_numbers_far_from_the_topology_are_questioned(self):
+        factors = {"repair": {"path": MTTR}}
+        for study in (nines.Study(self.pair, {MTTR: [8, 4]}),
+                      nines.Study(self.pair, {"repair": [8, 4]}, factors=factors)):
+            self.assertRaisesRegex(ValueError, r"\(h\)'", study.run)
+        self.assertRaisesRegex(ValueError, '"8h"', self.pair.change, {MTTR: 8})
+        self.assertRaisesRegex(ValueError, '"6h"', nines.Study, self.pair,
+                               factors={"repair": {"path": MTTR, "values": [8, 4]}})
+        self.assertWarnsRegex(UserWarning, '"480min"', self.pair.change, {MTTR: 480})
+        solved = nines.Study(self.pair, {MTTR + " (h)": [8]}, method="solve").run()
+        self.assertAlmostEqual(solved["shop.unavailability"][0] / (8 / 2408) ** 2, 1)
 
     def test_errors_are_exceptions(self):
         with self.assertRaisesRegex(ValueError, "no effect without precision"):
@@ -257,7 +310,7 @@ class Interruption(InFolder):
         self.assertGreater(self.interrupted(lambda: self.pair.run(10**9, threads=1)).runs, 0)
 
     def test_a_study_keeps_its_results(self):
-        study = nines.Study(self.pair, {MTTR: [60, 120]}, runs=10**8)
+        study = nines.Study(self.pair, {MTTR: [3600, 7200]}, runs=10**8)
         partial = self.interrupted(lambda: study.run(store="s.db", threads=1))
         self.assertEqual(list(partial["finished"]), [False, False])
         self.assertGreater(partial["runs"][0], 0)

@@ -342,7 +342,7 @@ TEST(ReferenceCase, E02_DailyProfile) {
   c.expect_estimate(strict.service().unavailability, "fraction_of_time_capacity<demand");
 }
 
-TEST(ReferenceCase, G05_Raid1Mirror) {
+TEST(ReferenceCase, SLOW_G05_Raid1Mirror) {
   // P(data loss in 10 years) is only 4e-6 and is left to the exact solver.
   const ReferenceCaseValues c("G05");
   const SimulatedTopology a =
@@ -532,7 +532,7 @@ TEST(BenchmarkModel, MediumHasItsExactUnavailability) {
   EXPECT_GE(a.service().unavailability.high, 1.433518e-05);
 }
 
-TEST(BenchmarkModel, LargeHasItsExactMeanUnavailability) {
+TEST(BenchmarkModel, SLOW_LargeHasItsExactMeanUnavailability) {
   // The 1,000 services share racks and are correlated, so use batch means for the standard error.
   constexpr int kBatches = 16;
   const auto system = compile(topology_from_yaml(bench::large_model_yaml()));

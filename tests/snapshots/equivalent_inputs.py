@@ -18,7 +18,7 @@ from collections.abc import Callable
 
 from results import topologies
 
-RUN = ["run", "--threads", "1", "--runs", "16", "--horizon", "30d", "--plain", "--csv", "--quiet"]
+RUN = ["run", "--threads", "1", "--runs", "16", "--horizon", "30d", "--no-rare-events", "--csv", "--quiet"]
 # What the largest part is that may be lost is looked for among signals, of which a network has more.
 NOT_HELD = "utilisation_with_one_lost"
 

@@ -31,15 +31,6 @@ class FailureReport(unittest.TestCase):
         self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
         return done.stdout
 
-    def test_generated_input_shows_script_and_output_then_a_diff_once_it_has_passed(self):
-        changed = self.changed_program("1s/^/CHANGED /")
-        report = self.run_script("generated_inputs.py", changed, "tables/1", 1)
-        self.assertRegex(report, r"(?s)---- script\n.*nines fit.*---- output now\n.*CHANGED ")
-        self.run_script("generated_inputs.py", PROGRAM, "tables/1", 0)
-        report = self.run_script("generated_inputs.py", changed, "tables/1", 1)
-        self.assertRegex(report, r"(?s)---- script\n.*nines fit.*---- diff")
-        self.assertRegex(report, r"(?m)^-(.*)\n\+CHANGED \1$")
-
     def test_result_shows_the_topology_and_the_changed_value(self):
         self.run_script("results.py", PROGRAM, "active-active", 0)
         changed = self.changed_program(r's/"seed": *1\b/"seed": 2/')

@@ -33,7 +33,7 @@ REPORTED = 3  # mismatches that are explained in full
 QUICK_S = 0.6
 SLOW_S = 1.0
 RUN = ["run", "--threads", "1"]
-SOLVE = ["solve", "--memoryless", "--most-states", "1500"]
+SOLVE = ["solve", "--memoryless", "--max-states", "1500"]
 # Other ways to run a topology, which the generated ones take in turn.
 WAYS = [[], ["--steady-state"], ["--horizon", "30d"], ["--horizon", "90d", "--at", "10d", "--at", "60d"]]
 NO_FIGURES = {"schema_version", "version", "input_hash", "topology", "chain"}

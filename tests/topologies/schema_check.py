@@ -214,9 +214,6 @@ for path in sorted((root / "topologies/library").glob("*.yaml")):
     good += 1
     if errors:
         wrong.append(f"{path.name} is good, the schema says: {errors[0][:200]}")
-with_alias = (root / "topologies/library/sticky-clusters.yaml").read_text().replace("{replicas:", "{copies:")
-if "{copies:" not in with_alias or not validator.is_valid(yaml.load(with_alias, Loader)):
-    wrong.append("the schema refuses an alias among keys that exclude each other")
 short_forms = (root / "tests/snapshots/written.yaml").read_text().split("--- # short-forms\n")[1].split("--- # ")[0]
 if not validator.is_valid(yaml.load(short_forms, Loader)):
     wrong.append("the schema refuses the short forms")

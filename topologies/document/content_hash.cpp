@@ -1,6 +1,5 @@
 #include "topologies/document/content_hash.hpp"
 
-#include <algorithm>
 #include <bit>
 #include <cstdint>
 #include <type_traits>
@@ -11,7 +10,6 @@
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
 #include "models/declarations/calls.hpp"
-#include "models/declarations/spellings.hpp"
 #include "models/declarations/title.hpp"
 
 namespace nines {
@@ -22,18 +20,7 @@ std::string hex_bits(double value) {
   return fmt::format("{:x}", std::bit_cast<std::uint64_t>(value));
 }
 
-/// Returns the entries of `settings`, sorted by the old spelling of their keys.
-std::vector<const std::pair<const std::string, Setting>*> in_hash_order(
-    const std::map<std::string, Setting>& settings) {
-  std::vector<const std::pair<const std::string, Setting>*> entries;
-  for (const auto& entry : settings) entries.push_back(&entry);
-  std::ranges::sort(entries, {},
-                    [](const auto* entry) { return key_in_hash(entry->first, KeyLevel::nested); });
-  return entries;
-}
-
-/// Converts settings to a text that is equal exactly if the settings are equivalent. The text uses
-/// the old spellings, because stores identify their topologies by its hash.
+/// Converts settings to a text that is equal exactly if the settings are equivalent.
 class CanonicalSettingsFormatter {
  public:
   explicit CanonicalSettingsFormatter(const std::vector<UncertaintyRange>& uncertainty_ranges) {
@@ -49,14 +36,12 @@ class CanonicalSettingsFormatter {
 
   std::string to_text(const ResolvedEntry& map) {
     std::string out = map.name.name + "{";
-    for (const auto* entry : in_hash_order(map.derived_settings))
-      append_setting(out, entry->first, entry->second);
+    for (const auto& [key, setting] : map.derived_settings) append_setting(out, key, setting);
     if (cached_settings_ !=
         map.settings.get()) {  // components of a name range share their settings
       cached_settings_ = map.settings.get();
       cached_text_.clear();
-      for (const auto* entry : in_hash_order(map.settings->values)) {
-        const auto& [key, setting] = *entry;
+      for (const auto& [key, setting] : map.settings->values) {
         if (!is_inheritance_key(key) && map.derived_settings.count(key) == 0 &&
             !is_only_drawn(*map.settings, key))
           append_setting(cached_text_, key, setting);
@@ -67,8 +52,8 @@ class CanonicalSettingsFormatter {
 
   std::string to_text(const Settings& settings) const {
     std::string out = "{";
-    for (const auto* entry : in_hash_order(settings.values)) {
-      if (!is_only_drawn(settings, entry->first)) append_setting(out, entry->first, entry->second);
+    for (const auto& [key, setting] : settings.values) {
+      if (!is_only_drawn(settings, key)) append_setting(out, key, setting);
     }
     return out + "}";
   }
@@ -85,16 +70,10 @@ class CanonicalSettingsFormatter {
     if (ignored_keys_ != nullptr && (is_inheritance_key(key) || contains(*ignored_keys_, key)))
       return;
     // "?" marks a default, as writing the same value can change results (`serves_at_least`).
-    out += key_in_hash(key, KeyLevel::nested);
+    out += key;
     out += setting.is_default && ignored_keys_ == nullptr ? "?" : "=";
     if (!setting.crew.name.empty()) out += "by(" + setting.crew.name + " ";
-    if (key == "stale_promotion" && setting.is_default && ignored_keys_ == nullptr) {
-      out += "{never={};}";  // the name that this default had when the first stores were written
-    } else if (const auto* const text = std::get_if<std::string>(&setting.value)) {
-      out += old_keyword(key, *text);
-    } else {
-      std::visit([&](const auto& value) { append_value(out, value); }, setting.value);
-    }
+    std::visit([&](const auto& value) { append_value(out, value); }, setting.value);
     if (!setting.crew.name.empty()) out += ")";
     const auto range = uncertainty_text_by_offset_.find(setting.value_span.begin);
     if (range != uncertainty_text_by_offset_.end() && !setting.is_default) out += range->second;
@@ -147,7 +126,7 @@ std::string compute_content_hash(const std::vector<ResolvedSection>& sections,
   CanonicalSettingsFormatter formatter(uncertainty_ranges);
   std::string text;
   for (const ResolvedSection& section : sections) {
-    text.append(key_in_hash(section.schema_parameter->key)).append(":");
+    text.append(section.schema_parameter->key).append(":");
     for (const ResolvedEntry& map : section.entries) text += formatter.to_text(map);
   }
   text += currency;  // hashed separately: prices are stored as plain numbers

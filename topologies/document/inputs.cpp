@@ -1,9 +1,8 @@
 #include "topologies/document/inputs.hpp"
+#include "topologies/language/standard_spellings.hpp"
 
 #include <algorithm>
 #include <map>
-
-#include "topologies/language/standard_spellings.hpp"
 
 namespace nines {
 namespace {
@@ -29,7 +28,7 @@ class InputValueCollector {
       if (p == nullptr || p->key == "objectives" || p->key == "faults") continue;
       const YamlValue* const citation =
           source.kind == YamlValue::Kind::scalar ? &source : source.find(key.text);
-      const std::size_t path_length = append_key_to_path(key_as_written(key));
+      const std::size_t path_length = append_key_to_path(key.text);
       visit_value(value, *p,
                   value.is_set_by_option_or_sweep ? ""
                   : citation != nullptr           ? citation->text

@@ -25,13 +25,10 @@ struct KeyReferenceRow {
 };
 
 /// Returns " Also accepted: …" with the other spellings of the key and of its keywords, or "".
-std::string format_aliases(const MapSchema& schema, const Parameter& parameter) {
+std::string format_aliases(const Parameter& parameter) {
   std::vector<std::string> aliases;
-  const std::string_view old_spelling = old_key(parameter.key, level_of_keys_in(schema));
-  if (old_spelling != parameter.key) aliases.push_back(fmt::format("`{}`", old_spelling));
-  for (const Parameter& p : schema.parameters) {
-    if (p.replaced_by == parameter.key) aliases.push_back(fmt::format("`{}`", p.key));
-  }
+  if (const std::string_view alias = alias_of_key(parameter.key); alias != parameter.key)
+    aliases.push_back(fmt::format("`{}`", alias));
   for (const std::string& word : with_keyword_aliases(parameter.key, parameter.allowed_keywords)) {
     const std::string_view standard = standard_keyword(parameter.key, word);
     if (standard != word) aliases.push_back(fmt::format("`{}` for `{}`", word, standard));
@@ -83,7 +80,7 @@ bool is_described_in_schedules_section(const MapSchema& schema, const Parameter&
 void add_key_table_rows(std::vector<KeyReferenceRow>& rows, const MapSchema& schema,
                         std::size_t schema_index, const std::string& path, int depth) {
   for (const Parameter& p : schema.parameters) {
-    if (!p.unimplemented_feature.empty() || !p.replaced_by.empty()) continue;
+    if (!p.unimplemented_feature.empty()) continue;
     if (!path.empty() && is_described_in_schedules_section(schema, p)) continue;
     const std::string key_path = path.empty() ? p.key : path + "." + p.key;
     const std::string text = fmt::format(
@@ -94,7 +91,7 @@ void add_key_table_rows(std::vector<KeyReferenceRow>& rows, const MapSchema& sch
         : p.default_text.empty()    ? ""
                                     : fmt::format("`{}`: {}", p.default_text, p.default_rationale),
         p.help + (is_schedule(p) ? " See [Schedules](#schedules) for its keys." : "") +
-            format_aliases(schema, p));
+            format_aliases(p));
     const auto duplicate = std::ranges::find_if(rows, [&](const KeyReferenceRow& row) {
       return row.key_path == key_path && row.markdown_cells == text;
     });

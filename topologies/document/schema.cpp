@@ -158,7 +158,6 @@ Json property_schemas(const MapSchema& map_schema) {
   for (const Parameter& p : map_schema.parameters) {
     if (!p.unimplemented_feature.empty()) continue;
     properties[p.key] = to_json_schema(p);
-    if (!p.replaced_by.empty()) properties[p.key]["deprecated"] = true;
   }
   properties[kCitationKey] = {{"type", Json::array({"string", "number", "object"})}};
   return properties;
@@ -167,18 +166,15 @@ Json property_schemas(const MapSchema& map_schema) {
 Json required_keys(const MapSchema& map_schema) {
   Json required = Json::array();
   for (const Parameter& p : map_schema.parameters) {
-    const auto is_alias = [&](const Parameter& other) { return other.replaced_by == p.key; };
-    if (p.is_required && old_key(p.key, level_of_keys_in(map_schema)) == p.key &&
-        std::ranges::none_of(map_schema.parameters, is_alias))
-      required.push_back(p.key);
+    if (p.is_required && alias_of_key(p.key) == p.key) required.push_back(p.key);
   }
   return required;
 }
 
-/// Adds the old spellings as patterns, which an editor accepts but does not suggest.
+/// Adds the aliases as patterns, which an editor accepts but does not suggest.
 void add_key_aliases(Json& schema, const MapSchema& map_schema) {
   for (const Parameter& p : map_schema.parameters) {
-    const std::string alias(old_key(p.key, level_of_keys_in(map_schema)));
+    const std::string alias(alias_of_key(p.key));
     if (alias == p.key) continue;
     schema["patternProperties"]["^" + alias + "$"] = value_schema(p);
     schema["dependentSchemas"][alias]["properties"][p.key] = false;  // one spelling only
@@ -201,7 +197,7 @@ Json to_json_schema(const MapSchema& map_schema) {
     Json choices = Json::array();
     for (const std::string& key : alternatives) {
       choices.push_back({{"required", {key}}});
-      const std::string alias(old_key(key, level_of_keys_in(map_schema)));
+      const std::string alias(alias_of_key(key));
       if (alias != key) choices.push_back({{"required", {alias}}});
     }
     schema["allOf"].push_back({{"oneOf", choices}});

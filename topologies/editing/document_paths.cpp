@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "models/catalogue/catalogue.hpp"
-#include "models/declarations/spellings.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/inputs.hpp"
 #include "topologies/editing/range_edits.hpp"
@@ -31,14 +30,10 @@ std::vector<const Parameter*> parameters_named(const SchemaList& schemas, const 
   return found;
 }
 
-/// Erases from `map` the legacy spellings of `key`, and the keys that are exclusive with it.
+/// Erases from `map` the keys that are exclusive with `key`.
 void erase_keys_conflicting_with(YamlValue& map, const SchemaList& schemas,
                                  const std::string& key) {
   for (const MapSchema* schema : schemas) {
-    std::erase_if(map.entries, [&](const MapEntry& entry) {
-      const Parameter* const other = find_parameter(*schema, entry.key.text);
-      return other != nullptr && other->replaced_by == key;
-    });
     for (const auto& exclusive_keys : schema->exactly_one_of_keys) {
       if (std::ranges::find(exclusive_keys, key) == exclusive_keys.end()) continue;
       std::erase_if(map.entries, [&](const MapEntry& entry) {
@@ -155,12 +150,13 @@ class KeyPathMatcher {
     const YamlValue* entry = nullptr;  ///< the entry of a section that the path leads through
   };
 
-  /// True for a key of the document. An entry that is called "maintenance" takes precedence over
-  /// that section, because such a path was valid when the section was only called "work".
+  /// True for a key of the document. If an entry has the name of a section, such as "maintenance",
+  /// the path means that entry, unless it goes on with a name in the section.
   bool is_top_level_key(const std::string& segment) const {
     const std::string key = standard_key_in(document_schema(), segment);
-    if (parameters_named({&document_schema()}, key).empty()) return false;
-    if (old_key(segment) == segment || segment == path_) return true;
+    const std::vector<const Parameter*> declared = parameters_named({&document_schema()}, key);
+    if (declared.empty()) return false;
+    if (declared.front()->type != ValueType::table || segment == path_) return true;
     const YamlValue* const section = root_.find(key);
     if (section != nullptr && section->find(segment_at(segment.size() + 1)) != nullptr) return true;
     return std::ranges::none_of(root_.entries, [&](const MapEntry& entry) {

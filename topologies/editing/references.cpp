@@ -105,7 +105,6 @@ std::size_t length_to_erase(const Reference& reference, LostNames lost, Dependan
   std::size_t length = lost == LostNames::all ? reference.dependent_length : 0;
   if (is_key_of_entry && ends.contains(path.back())) length = kEntryPathLength;
   if (dependants == Dependants::keep) {
-    if (path.back() == "component") return kEntryPathLength;  // the older form of a fault's `of`
     const bool is_kept = path[0] == "groups" || path[0] == "services" || path[0] == "types";
     return is_kept && length == kEntryPathLength ? length + 1 : length;
   }

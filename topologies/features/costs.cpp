@@ -139,6 +139,14 @@ bool has_placeholder_prices(const Topology& topology) {
                              });
 }
 
+bool is_placeholder_price(const Topology& topology, SourceSpan value) {
+  return std::ranges::any_of(topology.resolved_document->inputs,
+                             [&](const NumericModelInput& input) {
+                               return input.span.begin == value.begin && input.is_placeholder() &&
+                                      is_price_key(input.parameter->key);
+                             });
+}
+
 std::vector<FixedCost> fixed_costs(const Topology& topology) {
   std::vector<FixedCost> costs;
   const auto autoscaled = topology.autoscaled_components();

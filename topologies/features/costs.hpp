@@ -25,6 +25,8 @@ void read_costs(Topology& topology);
 /// Takes the currency from the first price, and reports prices in any other currency.
 void resolve_currency(Topology& topology, Diagnostics& diagnostics);
 bool has_placeholder_prices(const Topology& topology);
+/// The same for the price that is written at `value`.
+bool is_placeholder_price(const Topology& topology, SourceSpan value);
 std::vector<FixedCost> fixed_costs(const Topology& topology);
 /// Returns the sum of the cash flows of all `fixed_costs` until `until_s`.
 AssetCashFlow fixed_cash_flow(const Topology& topology, double until_s);

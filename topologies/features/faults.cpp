@@ -53,25 +53,7 @@ bool add_scripted_fault(Topology& topology, const ResolvedEntry& entry, const Fa
 void read_scripted_faults(Topology& topology, NameResolver& names, Diagnostics& diagnostics) {
   for (const ResolvedEntry& entry : topology.resolved_document->section_entries("faults")) {
     const auto s = read_spec<FaultSpec>(*entry.settings);
-    std::vector<std::size_t> components = select_components(topology, s.of, names);
-    if (s.component) {
-      const std::optional<ComponentOrGroupRef> ref = names.resolve_dependency(*s.component, true);
-      if (ref && !ref->is_group) components.push_back(ref->index);
-      if (ref && ref->is_group) {
-        const SpecKey& setting = s.component;
-        diagnostics.add_error(
-            {setting.key_span.begin, setting.value_span.end},
-            Message("'{}' is a group; expected the name of a component, link or domain",
-                    setting.text),
-            write_hint("of: {}", setting.text));
-      }
-    }
-    if (!s.when.has_value_or_is_invalid() && !s.older_schedule.at_s.has_value_or_is_invalid() &&
-        (s.older_schedule.every_s.has_value_or_is_invalid() ||
-         s.older_schedule.phase_s.is_explicit())) {
-      diagnostics.add_error({s.span.begin, s.span.begin + 1},
-                            "a scripted fault has no 'at'; expected a duration");
-    }
+    const std::vector<std::size_t> components = select_components(topology, s.of, names);
     for (const std::size_t c : components) {
       if (!add_scripted_fault(topology, entry, s, c, diagnostics)) break;
       topology.scripted_faults.back().shares_schedule_with_previous_fault = c != components.front();
@@ -89,7 +71,7 @@ void compile_all_scripted_faults(const Topology& topology, System& system, Model
         component.failure_modes[first_scripted + fault_count_by_component[fault.component]++];
     if (!fault.shares_schedule_with_previous_fault) {
       faults.push_back(
-          {component.name + "/" + mode.name + " begins", schedule_of(fault.spec.schedule())});
+          {component.name + "/" + mode.name + " begins", schedule_of(*fault.spec.when)});
     }
     faults.back().failure_modes.push_back(mode.id);
     model.allow_reaction_control(component.id);

@@ -344,7 +344,7 @@ void read_maintenance(Topology& topology, NameResolver& names, Diagnostics& diag
                           : !add_drainable_domain_members(topology, work, names, diagnostics))
       continue;
     const ScheduleSpec& when = *s.when;
-    for (const SpecKey& key : SpecKeys{when.days, when.day, when.hours}) {
+    for (const SpecKey& key : SpecKeys{when.days, when.hours}) {
       if (when.mean_s) {
         diagnostics.add_ineffective_key_error(
             key, "with 'mean', the maintenance starts at random times");

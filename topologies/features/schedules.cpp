@@ -41,7 +41,7 @@ double longest_schedule_period_s(const Topology& topology) {
   double longest_s = 0.0;
   const auto add = [&](double period_s) { longest_s = std::max(longest_s, period_s); };
   for (const TopologyScriptedFault& fault : topology.scripted_faults)
-    add(schedule_of(fault.spec.schedule()).period_s);
+    add(schedule_of(*fault.spec.when).period_s);
   for (const PlannedWork& work : topology.planned_work) add(schedule_of(*work.spec.when).period_s);
   for (const TopologyExperiment& experiment : topology.chaos_experiments) {
     add(schedule_of(*experiment.spec.when).period_s);
@@ -62,7 +62,7 @@ void check_conflicting_schedule_keys(const Topology& topology, Diagnostics& diag
     if (!when.every_s.has_value_or_is_invalid()) {
       return diagnostics.add_ineffective_key_error(when.first_s, "nothing repeats without 'every'");
     }
-    const Field<WeekdayRange>& days = when.weekdays();
+    const Field<WeekdayRange>& days = when.days;
     if (when.first_s) {
       for (const SpecKey& other : SpecKeys{days, when.hours})
         diagnostics.add_ineffective_key_error(other, "'first' already sets the first start time");

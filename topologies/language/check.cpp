@@ -6,11 +6,11 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
-#include "models/declarations/spellings.hpp"
 #include "models/mechanisms/load/profile.hpp"
 #include "topologies/language/everyday_words.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/standard_spellings.hpp"
 #include "topologies/language/surplus_ranges.hpp"
 #include "topologies/language/typos.hpp"
 #include "topologies/language/unit_spelling.hpp"
@@ -592,15 +592,8 @@ void SchemaChecker::check_missing_keys(const MapSchema& schema,
     }
   }
   for (const Parameter& p : schema.parameters) {
-    if (!p.replaced_by.empty() && is_given(p.key) && is_given(p.replaced_by)) {
-      diagnostics_.add_error(
-          span, Message("{} has {} and {}; expected one of them", label, p.replaced_by, p.key));
-    }
-    const auto is_given_alias = [&](const Parameter& other) {
-      return other.replaced_by == p.key && is_given(other.key);
-    };
     if (!p.unimplemented_feature.empty() || is_given(p.key)) continue;
-    if (p.is_required && std::ranges::none_of(schema.parameters, is_given_alias)) {
+    if (p.is_required) {
       Message message =
           Message("{} has no '{}'; expected {}", label, p.key, describe_expected_value(p));
       p.type == ValueType::table
@@ -655,7 +648,7 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
     for (const Parameter& p : schema.parameters) {
       if (!p.unimplemented_feature.empty()) continue;
       keys.push_back(p.key);
-      if (node.find(p.key) == nullptr && p.replaced_by.empty()) absent_keys.push_back(p.key);
+      if (node.find(p.key) == nullptr) absent_keys.push_back(p.key);
     }
     const std::string closest = closest_name(key.text, keys);
     if (closest == "source") absent_keys = {closest};

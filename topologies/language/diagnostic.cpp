@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "engine/base/text.hpp"
 #include "engine/base/utf8.hpp"
 #include "models/declarations/spellings.hpp"
 
@@ -108,7 +109,7 @@ std::string format_diagnostic(const Diagnostic& diagnostic, const SourceText& so
     out += fmt::format("{}\n{}\n", line, underline);
   }
   if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint.text.english());
-  return out;
+  return printable(out);
 }
 
 std::string format_diagnostics(const std::vector<Diagnostic>& diagnostics,
@@ -137,7 +138,7 @@ std::string closest_name(std::string_view given, const std::vector<std::string>&
   std::size_t best_distance = std::min<std::size_t>(3, word.size() / 3) + 1;
   for (const std::string& name : names) {
     std::size_t d = edit_distance(word, to_lower_ascii(name));
-    if (const std::string alias(old_key(name)); alias != name)
+    if (const std::string alias(alias_of_key(name)); alias != name)
       d = std::min(d, edit_distance(word, alias));
     if (d < best_distance) {
       best_distance = d;

@@ -33,6 +33,19 @@ std::string mask_question_marks(std::string text) {
   return text;
 }
 
+/// yaml-cpp scans a whole […] before it reports the first value, so counting those is too late.
+std::size_t count_lines_and_items(std::string_view text) {
+  std::size_t count = 0;
+  bool is_in_item = false;
+  for (const char c : text) {
+    if (c == ' ' || c == '\r') continue;
+    const bool is_separator = c == ',' || c == '\n';
+    if (!is_separator && !is_in_item) ++count;
+    is_in_item = !is_separator;
+  }
+  return count;
+}
+
 /// Thrown to abort parsing after an error from which it cannot recover.
 struct FatalYamlError {
   Diagnostic diagnostic;
@@ -647,6 +660,12 @@ YamlValue parse_yaml(const SourceText& source, Diagnostics& diagnostics) {
     return {};
   }
 
+  if (count_lines_and_items(text) > kMaxYamlValues) {
+    diagnostics.add_error(
+        {}, Message("the file has more than {} values", kMaxYamlValues),
+        "write ranges of components, like web-[1..1000], instead of listing each one");
+    return {};
+  }
   std::optional<YamlTreeBuilder> builder;
   std::istringstream stream(mask_question_marks(text));
   try {

@@ -4,6 +4,7 @@
 
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/spellings.hpp"
+#include "topologies/language/old_keys.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/unit_spelling.hpp"
 
@@ -13,9 +14,10 @@ namespace {
 void rename_aliased_keys(YamlValue& map, const MapSchema& schema) {
   for (MapEntry& entry : map.entries) {
     std::string standard = standard_key_in(schema, entry.key.text);
-    if (standard == entry.key.text || map.find(standard) != nullptr) continue;
-    entry.key.text = std::move(standard);
-    entry.key.was_written_as_alias = true;
+    if (standard != entry.key.text && map.find(standard) == nullptr) {
+      entry.value.text = value_for_current_key(entry.key.text, entry.value.text);
+      entry.key.text = std::move(standard);
+    }
   }
 }
 
@@ -41,7 +43,7 @@ void use_standard_spellings(YamlValue& map, const MapSchema& schema) {
     const Parameter* const p = find_parameter(schema, key.text);
     if (p == nullptr) continue;
     if (p->type == ValueType::keyword)
-      value.text = std::string(standard_keyword(p->key, value.text));
+      value.text = std::string(standard_keyword(p->key, current_keyword(p->key, value.text)));
     use_standard_units(value, *p);
     if (!p->nested_schema) continue;
     for (YamlValue& item : value.items) use_standard_spellings(item, *p->nested_schema);
@@ -54,8 +56,13 @@ void use_standard_spellings(YamlValue& map, const MapSchema& schema) {
   }
 }
 
-std::string key_as_written(const YamlValue& key) {
-  return key.was_written_as_alias ? std::string(old_key(key.text)) : key.text;
+std::string standard_key_anywhere(std::string_view key) {
+  return std::string(standard_key(current_key(key)));
+}
+
+std::string standard_key_in(const MapSchema& schema, const std::string& key) {
+  const std::string standard(standard_key(current_key(key, schema.name)));
+  return standard != key && find_parameter(schema, standard) != nullptr ? standard : key;
 }
 
 void name_key_as_written(Diagnostic& diagnostic, const SourceText& source) {
@@ -67,7 +74,7 @@ void name_key_as_written(Diagnostic& diagnostic, const SourceText& source) {
   if (colon >= text.size() || text[colon] != ':') return;
   const std::size_t begin = text.find_last_not_of(kKeyLetters, colon - 1) + 1;
   const std::string written(text.substr(begin, colon - begin));
-  const std::string key(written == "rpo" ? "rpo_time" : standard_key(written));
+  const std::string key(written == "rpo" ? "rpo_time" : standard_key_anywhere(written));
   if (key != written && !diagnostic.message.mentions(written))
     diagnostic.message = diagnostic.message.replacing("'" + key + "'", Message("'{}'", written));
 }

@@ -11,8 +11,10 @@ namespace nines {
 /// key is left alone if the map also has its standard spelling, for `SchemaChecker` to report.
 void use_standard_spellings(YamlValue& map, const MapSchema& schema);
 
-/// Returns a key as the user spelled it.
-std::string key_as_written(const YamlValue& key);
+/// Returns the standard spelling of a key whose map is not known.
+std::string standard_key_anywhere(std::string_view key);
+/// Returns the standard spelling of `key` if `schema` declares that, otherwise `key`.
+std::string standard_key_in(const MapSchema& schema, const std::string& key);
 
 /// Rewrites a message that begins with a key, so that it names the key as its source line has it.
 void name_key_as_written(Diagnostic& diagnostic, const SourceText& source);

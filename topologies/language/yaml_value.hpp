@@ -62,7 +62,6 @@ struct YamlValue {
   std::vector<YamlValue> items = {};       ///< sequences only
   std::vector<MapEntry> entries = {};      ///< maps only, in document order
   bool is_set_by_option_or_sweep = false;  ///< set by `--set` or a sweep, so it has no citation
-  bool was_written_as_alias = false;       ///< keys only; see standard_spellings.hpp
   /// Keys only: if a change has split a name range, the number of members before this piece.
   std::uint32_t offset_in_name_range = 0;
   bool is_assumed = false;  ///< see `Setting::is_assumed`
@@ -83,7 +82,7 @@ inline bool is_explicit_null(const YamlValue& node) {
 std::string format_inline_yaml(const YamlValue& node);
 
 /// The keys that lead from the document root to a value: {"components", "web-1", "capacity"}. A
-/// list item is identified by its index: {"faults", "0", "at"}.
+/// list item is identified by its index: {"faults", "0", "of"}.
 using KeyPath = std::vector<std::string>;
 
 /// Returns the value at `path`, or null.

@@ -31,10 +31,10 @@ const TopologyExperiment& find_experiment(const Topology& topology, const std::s
 /// Returns the first time from `kExperimentStart_s` on that has the day and hour given in `when`.
 double experiment_start_s(const ScheduleSpec& when) {
   constexpr double kDay_s = 86400.0;
-  const bool has_day = when.weekdays().is_explicit();
+  const bool has_day = when.days.is_explicit();
   const double period_s = has_day ? 7 * kDay_s : kDay_s;
   const double offset_s =
-      (has_day ? when.weekdays()->first_weekday * kDay_s : 0.0) + when.hours->from_minute * 60.0;
+      (has_day ? when.days->first_weekday * kDay_s : 0.0) + when.hours->from_minute * 60.0;
   return offset_s + std::ceil((kExperimentStart_s - offset_s) / period_s) * period_s;
 }
 

@@ -73,6 +73,18 @@ void warn_isolated_members(const Topology& topology, const System& system,
   }
 }
 
+void warn_about_availabilities_as_afr(const Topology& topology, Diagnostics& diagnostics) {
+  for (const TopologyComponent& component : topology.components) {
+    for (const FailureSpec& mode : component.failure_modes()) {
+      if (mode.afr.value_or(0.0) <= kMaxPlausibleAfr) continue;
+      diagnostics.add_warning(
+          mode.afr.value_span,
+          Message("'afr' is {}, which is the chance of a failure within a year", mode.afr.text),
+          "if this is the share of time that the component works, use 'availability'");
+    }
+  }
+}
+
 void warn_about_unlimited_peers(const Topology& topology, Diagnostics& diagnostics) {
   if (std::ranges::none_of(topology.services, &TopologyService::has_workload)) return;
   for (const TopologyGroup& group : topology.groups) {
@@ -93,7 +105,8 @@ void warn_about_unlimited_peers(const Topology& topology, Diagnostics& diagnosti
   }
 }
 
-/// Warns about values such as "1.000h", which is one hour here but 1000 hours in some locales.
+}  // namespace
+
 void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& diagnostics) {
   for (const YamlValue& item : node.items) warn_about_ambiguous_decimal_points(item, diagnostics);
   for (const MapEntry& entry : node.entries) {
@@ -116,8 +129,6 @@ void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& dia
                                 match[2].str() + match[3].str(), match.suffix().str())));
 }
 
-}  // namespace
-
 std::vector<std::size_t> find_unreachable_replicas(const Topology& topology, const System& system) {
   std::vector<std::size_t> replicas;
   for (const auto& [g, m] : find_isolated_members(topology, system)) {
@@ -136,6 +147,7 @@ std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlVal
   }
   if (system != nullptr) warn_isolated_members(topology, *system, diagnostics);
   warn_about_identical_fixed_lifetimes(topology, diagnostics);
+  warn_about_availabilities_as_afr(topology, diagnostics);
   warn_about_parts_without_effect(topology, diagnostics);
   warn_about_unreachable_servers(topology, diagnostics);
   warn_about_host_headroom(topology, diagnostics);

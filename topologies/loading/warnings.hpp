@@ -15,6 +15,9 @@ namespace nines {
 std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlValue& root,
                                          const System* system);
 
+/// Warns about values such as "1.000h", which is one hour here but 1000 hours in some locales.
+void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& diagnostics);
+
 /// Returns the replicas that no other member of their group reaches even with all components up.
 std::vector<std::size_t> find_unreachable_replicas(const Topology& topology, const System& system);
 

@@ -12,6 +12,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/names.hpp"
+#include "topologies/language/old_keys.hpp"
 #include "topologies/reading/types.hpp"
 
 namespace nines {
@@ -317,6 +318,9 @@ class ShortFormExpander {
 
 }  // namespace
 
-bool expand_short_forms(YamlValue& root) { return ShortFormExpander(root).expand(); }
+bool expand_short_forms(YamlValue& root) {
+  const bool has_nested_times = nest_times_of_faults(root);
+  return ShortFormExpander(root).expand() || has_nested_times;
+}
 
 }  // namespace nines

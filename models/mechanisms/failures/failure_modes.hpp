@@ -21,6 +21,8 @@ const MapSchema& short_failure_schema();
 inline constexpr const char* kShortFailureModeName = "failure";
 /// The MTTR of a mode that states only its `availability`. It is arbitrary, so outputs name it.
 inline constexpr const char* kAssumedMttr = "1h";
+/// A higher AFR is more likely an availability under the wrong key.
+inline constexpr double kMaxPlausibleAfr = 0.5;
 
 /// Returns the mode's distribution, from whichever key is given: `mttf`, `afr`, `fit` and so on.
 DistributionPtr time_to_failure_of(const FailureSpec& mode);

@@ -65,24 +65,6 @@ std::shared_ptr<const MapSchema> scripted_fault_schema() {
          schedule_key(
              "the fault",
              "Time window for the fault. The fault occurs at the beginning of the window."),
-         names("component", {NameKind::component, NameKind::link, NameKind::domain},
-               "Name of the component, link or domain that fails.")
-             .single_name()
-             .legacy_alias_of("of"),
-         quantity("at", Dimension::duration,
-                  "Time of the fault, measured from the start of the run.")
-             .labelled("time")
-             .legacy_alias_of("when"),
-         quantity("phase", Dimension::duration,
-                  "Maximum random delay (jitter) of the fault. Each run draws its own delay, and "
-                  "faults with the same `phase` share it.")
-             .by_default("0s", "no random delay")
-             .legacy_alias_of("when"),
-         quantity("every", Dimension::duration,
-                  "Interval between occurrences. Default: the fault occurs once.")
-             .labelled("interval", "period")
-             .above_zero()
-             .legacy_alias_of("when"),
          mode, effect,
          random_time_key("for",
                          "Time until the fault is repaired. Default: the time to repair of the "

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from . import _program, _tables
-from ._core import Topology, read
+from ._core import Topology, read, write_job_files
 from ._progress import raise_interrupted
 from ._studies import Study
 from ._tables import FilePath
@@ -59,10 +59,11 @@ def _to_path(source: Any, folder: Path, taken_names: list[str]) -> str:
         taken_names.append(source.name)
         count = taken_names.count(source.name)
         name = source.name if count == 1 else f"{source.name}-{count}"
-        return str(_tables.write_topology(source, folder, name))
-    folder.mkdir()
-    _tables.write_csv(_tables.to_columns(source), folder / "table.csv", missing="")
-    return str(folder / "table.csv")
+        files = _tables.topology_files(source, folder, name)
+    else:
+        files = {folder / "table.csv": _tables.to_csv(_tables.to_columns(source), missing="")}
+    write_job_files(files, False)
+    return str(next(iter(files)))
 
 
 def _report(command: str, sources: Sequence[Any], options: Mapping[str, Any],
@@ -80,7 +81,7 @@ def _report(command: str, sources: Sequence[Any], options: Mapping[str, Any],
                 text = text.replace(os.path.dirname(path) + os.sep, "")
         report = Report(json.loads(text or "{}"))
         report.exit_code = outcome.exit_code
-        if command == "plan" and outcome.exit_code != 1 and chosen.exists():
+        if report.get("design_file") and chosen.exists():  # else it is left from an earlier plan
             report.chosen = read(chosen.read_text(encoding="utf-8"), "chosen")
     if outcome.was_interrupted:
         raise_interrupted(report or None)

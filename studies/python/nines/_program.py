@@ -19,7 +19,11 @@ from typing import Any
 from ._progress import StatusLine
 
 ERASE_LINE = b"\r\x1b[K"  # the program prints it before each status, and before a message
-USAGE_ERROR, BAD_INPUT, COULD_NOT_FINISH = 2, 3, 4
+CHECK_FAILED, USAGE_ERROR, BAD_INPUT = 1, 2, 3
+# The program's line for a partial result. Its exit code is then the same as after a failure.
+STOPPED_AT_TIME_LIMIT = "nines: stopped at the time limit"
+# With these variables, the program would join the MPI job that this interpreter is a rank of.
+LAUNCHER_PREFIXES = ("OMPI_", "PMI_", "PMIX_")
 SECONDS = re.compile(r"horizon|time_limit|.*_s")
 FRACTIONS = re.compile(r"precision|confidence|check|tolerance|.*availability.*")
 
@@ -79,10 +83,12 @@ def run(arguments: Sequence[str], launcher: Sequence[str] = ()) -> Outcome:
     status = StatusLine()
     received: list[bytes] = [b""]  # standard error, split at ERASE_LINE
     was_interrupted = False
+    environment = {name: value for name, value in os.environ.items()
+                   if launcher or not name.startswith(LAUNCHER_PREFIXES)}
     # In a session of its own, the program gets Ctrl-C once, from here. A second signal kills it.
     with tempfile.TemporaryFile() as output, subprocess.Popen(
             [*launcher, str(program_path()), *arguments], stdin=subprocess.DEVNULL, stdout=output,
-            stderr=subprocess.PIPE, env={**os.environ, "NINES_PROGRESS": "always"},
+            stderr=subprocess.PIPE, env={**environment, "NINES_PROGRESS": "always"},
             start_new_session=True) as process:
         assert process.stderr is not None
         while process.returncode is None:
@@ -101,10 +107,9 @@ def run(arguments: Sequence[str], launcher: Sequence[str] = ()) -> Outcome:
         output.seek(0)
         text = output.read().decode(errors="replace")
     messages = b"".join(piece for piece in received if b"\n" in piece).decode(errors="replace")
-    ran_out_of_time = process.returncode == COULD_NOT_FINISH and any(
-        argument.startswith("--time-limit") for argument in arguments)
-    # After a failed check, there is output despite the exit code.
-    if process.returncode != 0 and not (text or was_interrupted or ran_out_of_time):
+    has_result = (process.returncode == 0 or (process.returncode == CHECK_FAILED and text)
+                  or STOPPED_AT_TIME_LIMIT in messages.splitlines())
+    if not (has_result or was_interrupted):
         kind = ValueError if process.returncode in (USAGE_ERROR, BAD_INPUT) else RuntimeError
         raise kind(messages.strip() or f"nines ended with exit code {process.returncode}")
     print(messages, end="", file=sys.stderr)

@@ -7,11 +7,12 @@ import os
 import shutil
 import tempfile
 from collections.abc import Mapping, Sequence
+from numbers import Real
 from pathlib import Path
 from typing import Any
 
 from . import _program, _tables
-from ._core import Topology, load, read
+from ._core import Topology, load, read, store_holds_study, write_job_files
 from ._progress import raise_interrupted
 from ._tables import FilePath
 
@@ -36,10 +37,10 @@ class Study:
         for name in getattr(self._index, "names", []):
             if name in (factors or {}) or (name not in (id or []) and "." in str(name)):
                 raise ValueError(f"the index {name!r} is an input; use designs.reset_index()")
-        if factors:
+        if factors:  # the program checks the plain numbers of a table itself
             self._keys["factors"] = {
-                name: {"unit": "SI", **factor} if {"path", "choices"} & set(factor) else factor
-                for name, factor in factors.items()}
+                name: self._with_si_unit(factor) if designs is None or "choices" in factor
+                else factor for name, factor in factors.items()}
         self._table_file = None
         table: dict[str, Any] = {"file": "designs.csv"}
         if id is not None:  # the index is written without its name
@@ -53,6 +54,16 @@ class Study:
         if designs is not None:
             self._keys["sweep"] = {"table": table}
 
+    def _with_si_unit(self, factor: Mapping[str, Any]) -> Mapping[str, Any]:
+        if "unit" in factor or not {"path", "choices"} & set(factor):
+            return factor
+        levels = [*factor.get("values", []), *map(factor.get("range", {}).get, ("from", "to"))]
+        numbers = [float(level) for level in levels if isinstance(level, Real)]
+        paths = factor.get("path", [])
+        for path in [paths] if isinstance(paths, str) else paths:
+            self._topology._check_plain_numbers(path, numbers)
+        return {"unit": "SI", **factor}
+
     @classmethod
     def load(cls, path_or_name: FilePath) -> Study:
         """Returns the study in a file, or a bundled one. It is read when it runs."""
@@ -62,23 +73,30 @@ class Study:
         study._columns, study._index = {}, None
         return study
 
-    def write(self, folder: FilePath) -> str:
-        """Writes the files that `nines study run` needs, and returns the path of the study."""
+    def write(self, folder: FilePath, *, force: bool = False) -> str:
+        """Writes the files that `nines study run` needs, and returns the path of the study.
+
+        Unless `force` is set, raises `FileExistsError` for a file that nines did not write, or that
+        was edited since.
+        """
         if self._file is not None:
             return self._file
         folder = Path(folder)
-        topology = _tables.write_topology(self._topology, folder / "topology", self._topology.name)
+        files = _tables.topology_files(self._topology, folder / "topology", self._topology.name)
+        topology = next(iter(files))
         if self._table_file is not None:
-            (folder / "designs.csv").write_bytes(Path(self._table_file).read_bytes())
+            files[folder / "designs.csv"] = Path(self._table_file).read_bytes()
         elif self._columns:
             columns = self._columns
             if self._index is not None and list(self._index) != list(range(len(self._index))):
                 columns = {"": list(self._index), **columns}
             # A row of empty cells would be skipped.
-            _tables.write_csv(columns, folder / "designs.csv", missing="NA")
+            files[folder / "designs.csv"] = _tables.to_csv(columns, missing="NA")
         keys = {"nines-study": 1, "topology": str(topology.relative_to(folder)), **self._keys}
         text = json.dumps(keys, indent=2, ensure_ascii=False, default=_to_plain_value)
-        (folder / "study.yaml").write_text(text, encoding="utf-8")
+        files[folder / "study.yaml"] = text.encode()
+        write_job_files({path.absolute(): content for path, content in files.items()
+                         if not (path.is_file() and path.read_bytes() == content)}, force)
         return str(folder / "study.yaml")
 
     def run(self, store: FilePath | None = None, *, launcher: Sequence[str] = (),
@@ -95,10 +113,14 @@ class Study:
         saved = Store(folder / "study.db" if store is None else store)
         keeps_folder = False
         try:
+            study = self.write(folder)
             outcome = _program.run(["study", "run", "--quiet", f"--store={saved.path}",
-                                    *_program.to_flags(options), self.write(folder)], launcher)
-            has_table = saved.path.exists() and not options.get("shard")
-            results = self._results(saved) if has_table else None
+                                    *_program.to_flags(options), study], launcher)
+            # A program that was stopped early leaves the store with the designs that it had.
+            has_designs = saved.path.exists() and store_holds_study(saved.path, study)
+            if not (has_designs or outcome.was_interrupted):
+                raise RuntimeError(f"{saved.path} does not hold the designs of this study")
+            results = self._results(saved) if has_designs and not options.get("shard") else None
             if outcome.was_interrupted:
                 keeps_folder = store is None and saved.path.exists()
                 saved._raise_interrupted(results)

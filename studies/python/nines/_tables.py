@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import csv
 import importlib
+import io
 import math
 import os
 from collections.abc import Iterable, Mapping, Sequence
@@ -16,19 +17,15 @@ FilePath = Union[str, "os.PathLike[str]"]
 Row = dict[str, Any]
 
 
-def write_topology(topology: Topology, folder: Path, name: str) -> Path:
-    """Writes the topology and its data files below `folder`, and returns its path."""
+def topology_files(topology: Topology, folder: Path, name: str) -> dict[Path, bytes]:
+    """Returns the topology and then its data files, by their paths below `folder`."""
     files = {Path(name): content for name, content in topology._data_files.items()
              if not Path(name).is_absolute()}
     # A data file may lie above its topology, but must stay below `folder`.
     depth = max((file.parts.count("..") for file in files), default=0)
     path = folder.joinpath(*["topology"] * depth, name + ".yaml")
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(topology.text, encoding="utf-8")
-    for file, content in files.items():
-        (path.parent / file).parent.mkdir(parents=True, exist_ok=True)
-        (path.parent / file).write_bytes(content)
-    return path
+    return {path: topology.text.encode(),
+            **{Path(os.path.normpath(path.parent / file)): data for file, data in files.items()}}
 
 
 def to_columns(table: Any, names: Sequence[str] | None = None) -> dict[str, list[Any]]:
@@ -68,16 +65,17 @@ def _to_cells(name: Any, cells: Any) -> list[Any]:
     return list(cells.values() if isinstance(cells, Mapping) else cells)
 
 
-def write_csv(columns: Mapping[str, Sequence[Any]], path: Path, missing: str) -> None:
+def to_csv(columns: Mapping[str, Sequence[Any]], missing: str) -> bytes:
     def text_of(cell: Any) -> str:
         if not isinstance(cell, str) and str(cell) in ("None", "nan", "<NA>", "NaT"):
             return missing
         return f"{cell.total_seconds()!r}s" if isinstance(cell, timedelta) else str(cell)
 
-    with path.open("w", encoding="utf-8", newline="") as file:
-        writer = csv.writer(file, quoting=csv.QUOTE_ALL)
-        writer.writerow(columns)
-        writer.writerows(map(text_of, row) for row in zip(*columns.values()))
+    text = io.StringIO(newline="")
+    writer = csv.writer(text, quoting=csv.QUOTE_ALL)
+    writer.writerow(columns)
+    writer.writerows(map(text_of, row) for row in zip(*columns.values()))
+    return text.getvalue().encode()
 
 
 def to_frame(rows: Sequence[Row], index: Any = None) -> Any:
@@ -116,6 +114,8 @@ def result_cells(design: Row) -> Row:
                                    if f["measure"].startswith("seldom_seen")),
              "assumed": "; ".join(a["text"] for a in design.get("assumptions", [])
                                   if is_unchecked or a["matters_for"])}
+    if "simulator" in design:
+        cells["simulator"] = design["simulator"]
     for objective, verdict in design.get("strict_verdicts", {}).items():
         cells["verdict." + objective] = verdict
     for figure in figures:

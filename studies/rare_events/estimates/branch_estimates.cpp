@@ -44,8 +44,7 @@ class RareEventEstimateReplacer {
     to.downtime_by_cut_set = from.downtime_by_cut_set;
     to.minor_shares.downtime_by_cause = from.minor_shares.downtime_by_cause;
     to.minor_shares.downtime_by_cut_set = from.minor_shares.downtime_by_cut_set;
-    if (!is_legacy_block_without_forced_draws(branch_summary_))
-      to.downtime_by_crew_phase = from.downtime_by_crew_phase;
+    to.downtime_by_crew_phase = from.downtime_by_crew_phase;
     for (MeasureEstimate& metric : to.extra_measures) {
       if (metric.measure == &kAvailabilityInServiceHours) metric = from.extra_measures.back();
     }
@@ -68,7 +67,6 @@ class RareEventEstimateReplacer {
     if (!(branch_sums.failed_requests.x > 0) && !(plain.service(s).failed_requests.x > 0)) return;
     set_failed_requests(estimate_per_year(branch_sums.failed_requests),
                         plain.service(s).offered_requests * kYear_s / plain.total_simulated_s, to);
-    if (is_legacy_block_without_forced_draws(branch_summary_)) return;
     to.failed_requests_by_cause = from.failed_requests_by_cause;
     to.minor_shares.failed_requests_by_cause = from.minor_shares.failed_requests_by_cause;
     if (branch_sums.degraded_time.x > 0)

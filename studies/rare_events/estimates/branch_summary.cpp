@@ -119,11 +119,9 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
                                                                       : BivariateRunSums{};
 }
 
-BranchSummarizer::BranchSummarizer(DowntimeAndLossLedger& ledger, const Campaign& campaign,
-                                   const EqualParts& equal_parts)
+BranchSummarizer::BranchSummarizer(DowntimeAndLossLedger& ledger, const EqualParts& equal_parts)
     : ledger_(ledger),
       equal_parts_(equal_parts),
-      uses_mean_weights_(!campaign.splits_frequent_and_rare_impact),
       branch_impact_totals_(ledger.impact_indexer.index_count()) {}
 
 void BranchSummarizer::add_excursion(const char* key, std::span<const BranchImpact> impacts,
@@ -148,16 +146,13 @@ void BranchSummarizer::add_to_size_class(const BranchImpact& impact) {
   auto size_total = std::ranges::lower_bound(size_class_totals_, key, {}, &SizeClassTotal::key);
   if (size_total == size_class_totals_.end() || size_total->key != key)
     size_total = size_class_totals_.insert(size_total, {key});
-  const double weighted =
-      share * (uses_mean_weights_ ? impact.weighted_amount : impact.weight * impact.amount);
+  const double weighted = share * (impact.weight * impact.amount);
   size_total->weighted_impact += weighted;
   size_total->frequency += weighted / impact.amount;
 }
 
 void BranchSummarizer::add_impact_by_size_class(RunsSummary& summary) {
-  if (!uses_mean_weights_) {
-    for (const BranchImpact& impact : ledger_.impacts_at_weight_changes) add_to_size_class(impact);
-  }
+  for (const BranchImpact& impact : ledger_.impacts_at_weight_changes) add_to_size_class(impact);
   for (std::size_t impact_index = 0; impact_index < branch_impact_totals_.size(); ++impact_index) {
     const double trunk_impact =
         ledger_.impact_totals[impact_index] - branch_impact_totals_[impact_index];
@@ -209,11 +204,6 @@ void BranchSummarizer::end_run(std::uint32_t run, RunsSummary* summary) {
   size_class_totals_.clear();
 }
 
-bool is_legacy_block_without_forced_draws(const RunsSummary& block) {
-  return block.runs > 0 &&
-         !block.services.front().extra_measure_sums.contains(kRunsToCoverAllSourcesKey);
-}
-
 void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block) {
   if (!outcome.rare_event_summary) outcome.rare_event_summary.emplace();
   outcome.rare_event_summary->merge(block);
@@ -227,9 +217,7 @@ void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block) {
 }
 
 bool are_all_rare_causes_covered(const CampaignOutcome& outcome) {
-  if (!outcome.rare_event_summary ||
-      is_legacy_block_without_forced_draws(*outcome.rare_event_summary))
-    return false;
+  if (!outcome.rare_event_summary) return false;
   const RunsSummary& branches = *outcome.rare_event_summary;
   return static_cast<double>(branches.runs) >=
          sums_for_key(branches.services.front().extra_measure_sums, kRunsToCoverAllSourcesKey)

@@ -67,8 +67,7 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
 /// Turns the totals of each run and its branches into one sample of a `RunsSummary`.
 class BranchSummarizer {
  public:
-  BranchSummarizer(DowntimeAndLossLedger& ledger, const Campaign& campaign,
-                   const EqualParts& equal_parts);
+  BranchSummarizer(DowntimeAndLossLedger& ledger, const EqualParts& equal_parts);
   /// Records the downtime and losses of the branch that has just ended.
   void add_branch(std::span<const BranchImpact> impacts);
   /// Records the weighted time that is added to the run's length, and that spent in excursions.
@@ -88,7 +87,6 @@ class BranchSummarizer {
 
   DowntimeAndLossLedger& ledger_;
   const EqualParts& equal_parts_;
-  bool uses_mean_weights_;  ///< as in older stores; overstates how often events are large
   /// By `ImpactIndexer` index: total of the current run's branches.
   std::vector<double> branch_impact_totals_;
   struct SizeClassTotal {
@@ -101,9 +99,6 @@ class BranchSummarizer {
   double excursion_time_s_ = 0.0;
   KeyedSums excursions_;
 };
-
-/// Returns whether `block` was stored by an older release, which did not force rare draws.
-bool is_legacy_block_without_forced_draws(const RunsSummary& block);
 
 /// Merges a block of rare-event sampling into `outcome`, separately from the plain runs.
 void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block);

@@ -115,8 +115,7 @@ bool choose_estimator(const System& system, const CampaignOutcome& outcome,
   };
   std::vector<std::pair<const DowntimeOrLossMetric*, SamplingWarning>> disagreements;
   for (const DowntimeOrLossMetric& metric : related) {
-    if (is_above_plain(metric) &&
-        !is_legacy_block_without_forced_draws(*outcome.rare_event_summary)) {
+    if (is_above_plain(metric)) {
       const double share = 1.0 - metric.estimate_in(separate.plain).value /
                                      metric.estimate_in(separate.from_rare_events).value;
       disagreements.emplace_back(
@@ -321,9 +320,6 @@ void combine_estimators(const System& system, const Campaign& campaign,
       agreeing.push_back(&related);
     }
   }
-  if (!campaign.splits_frequent_and_rare_impact ||
-      is_legacy_block_without_forced_draws(*outcome.rare_event_summary))
-    return;
   const Estimates chosen = combined;
   for (const RelatedMetrics* related : agreeing)
     prefer_spliced_estimates(outcome, campaign.confidence, *related, separate, chosen, combined);
@@ -332,8 +328,6 @@ void combine_estimators(const System& system, const Campaign& campaign,
     for (const DowntimeOrLossMetric& metric : related) {
       metric.missed_impact_in(combined) =
           measure_missed_impact(outcome, metric.impact_index, metric.per_run_to_metric_unit);
-      if (campaign.has_legacy_assessment)
-        metric.missed_impact_in(combined).of_another_worst_run = 0;
       widen_for_cut_short_excursions(outcome, metric, combined);
     }
   }
@@ -383,8 +377,7 @@ PlainAndRareEventEstimates estimate_separately(const System& system, const Campa
       const UndersampledDowntimeOrLoss undersampled = measure_undersampled_impact(
           *outcome.rare_event_summary, metric.impact_index, outcome.summary.runs);
       allow_for_another_excursion(*outcome.rare_event_summary, metric, separate.from_rare_events);
-      if (!campaign.has_legacy_assessment)
-        allow_for_unknown_cut_sets(system, metric, separate.from_rare_events);
+      allow_for_unknown_cut_sets(system, metric, separate.from_rare_events);
       const Estimate plain = metric.estimate_in(separate.plain);
       const double high = widened_upper_limit(plain, undersampled, metric.per_run_to_metric_unit,
                                               campaign.confidence);

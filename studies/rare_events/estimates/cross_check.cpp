@@ -53,7 +53,6 @@ std::map<std::string, PooledCauseTotals> group_similar_causes(const Model& model
 double unexplained_excess_impact(const CampaignOutcome& outcome, std::size_t impact_index,
                                  double worst_run_impact) {
   const RunsSummary& branches = *outcome.rare_event_summary;
-  if (is_legacy_block_without_forced_draws(branches)) return 0.0;
   const std::vector<ImpactSizeClass> trunk_classes =
       impact_size_classes(branches, impact_index, CountedBy::trunk);
   const double excess =

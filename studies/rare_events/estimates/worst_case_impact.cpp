@@ -90,7 +90,7 @@ std::vector<UnsampledSourceWorstCase> worst_cases_of_unsampled_sources(
     if (is_checked &&
         impact.events_per_run * static_cast<double>(outcome.summary.runs) >= kMinEventsToSkipBound)
       continue;
-    if (is_arrival && !campaign.has_legacy_assessment) {
+    if (is_arrival) {
       impact.outage_per_event_s = std::min(
           campaign.horizon_s, impact.outage_per_event_s + aftermath_s[index(source.event)]);
     }

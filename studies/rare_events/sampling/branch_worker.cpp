@@ -84,7 +84,7 @@ class RareEventBlockWorker final : public BlockWorker {
         cpu_per_event_ns_(static_cast<std::uint64_t>(1e3 * cpu_per_event_us(system))),
         run_setup_cpu_ns_(static_cast<std::uint64_t>(1e3 * run_setup_cpu_us(model_))),
         ledger_(system, branch_plan_->sources, &branch_plan_->rules, campaign.measure_options),
-        summarizer_(ledger_, campaign, branch_plan_->equal_parts),
+        summarizer_(ledger_, branch_plan_->equal_parts),
         branch_attribution_(ledger_),
         branch_simulator_(model_, simulator_options(), {&branch_attribution_}),
         forcer_(model_, branch_plan_->sources, branch_plan_->failure_sets, branch_simulator_,

@@ -326,6 +326,7 @@ std::string stored_results_csv(const StoredResults& results) {
   for (const Factor& factor : results.study().factors) header.emplace_back(factor.name);
   for (const char* const name : {"finished", "subject", "measure", "value", "low", "high"})
     header.emplace_back(name);
+  if (!results.other_release.empty()) header.emplace_back("simulator");
   std::string out = format_csv_line(header);
   for (std::size_t d = 0; d < results.statuses.size(); ++d) {
     Json::Array levels{Json(d + 1)};
@@ -337,6 +338,7 @@ std::string stored_results_csv(const StoredResults& results) {
       Json::Array cells = levels;
       append(cells, Json::Array{measure.subject, measure.key, column[d]->value, column[d]->low,
                                 column[d]->high});
+      if (!results.other_release.empty()) cells.emplace_back(results.other_release);
       out += format_csv_line(cells);
     }
   }

@@ -2,8 +2,8 @@
 
 #include <map>
 
-#include "models/declarations/spellings.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/language/standard_spellings.hpp"
 
 namespace nines::report {
 namespace {
@@ -31,8 +31,9 @@ std::string key_label(const Localiser& i18n, const std::string& key) {
     add_labelled_keys(document_schema(), keys);
     return keys;
   }();
-  const auto found = labelled.find(standard_key(key));
-  return found == labelled.end() ? std::string(standard_key(key)) : key_label(i18n, *found->second);
+  const std::string standard = standard_key_anywhere(key);
+  const auto found = labelled.find(standard);
+  return found == labelled.end() ? standard : key_label(i18n, *found->second);
 }
 
 }  // namespace nines::report

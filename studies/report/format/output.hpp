@@ -1,9 +1,8 @@
-// Writes results to stdout or atomically to a file, and messages to stderr.
+// Writes results to standard output, and messages to standard error. output_file.hpp writes files.
 #pragma once
 
 #include <cstdio>
 #include <string>
-#include <vector>
 
 #include <fmt/format.h>
 
@@ -17,12 +16,9 @@ void print_stderr(fmt::format_string<Args...> format, Args&&... args) {
   std::fwrite(text.data(), 1, text.size(), stderr);
 }
 
-/// Throws `UsageError` if `path` is a directory, one of `inputs`, or an SQLite database. The last
-/// check keeps a mistyped path from overwriting a result store.
-void check_output_path(const std::string& path, const std::vector<std::string>& inputs);
-
-/// Writes `text` to `path`, through a temporary file and a rename where possible. An empty path or
-/// "-" means stdout. Throws std::runtime_error with the system's error message on failure.
-void write_output(const std::string& path, const std::string& text);
+/// Write errors are checked when the program exits.
+inline void print_stdout(const std::string& text) {
+  std::fwrite(text.data(), 1, text.size(), stdout);
+}
 
 }  // namespace nines::report

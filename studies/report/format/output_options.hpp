@@ -19,6 +19,7 @@ struct OutputOptions {
   bool csv = false;
   bool dataframe_csv = false;  ///< `--table`: CSV with the same columns in all commands
   bool quiet = false;
+  bool force = false;  ///< output files may replace other files
 };
 
 inline bool wants_text_output(const OutputOptions& options) {

@@ -41,7 +41,7 @@ Row order_row(const PurchaseAnalysis& purchase, const PartCosts& part) {
            {"price", part.upfront},
            {"unit_running_cost_per_year", part.unit_running_cost_per_year},
            {"currency", purchase.currency},
-           {"placeholder", purchase.has_placeholder_prices}}};
+           {"placeholder", part.is_placeholder}}};
 }
 
 std::size_t quantity_among(const Localiser& i18n, const PartCosts& part,
@@ -195,9 +195,9 @@ std::vector<std::vector<std::string>> order_rows(const Localiser& i18n,
                     part.is_on_demand ? i18n("up to {}", quantity) : quantity,
                     amount(part.unit_price), amount(part.upfront), join(notes, "; ")});
   }
-  rows.push_back({i18n("Total"), "", "",
-                  amount(purchase.designs[*purchase.chosen_index].costs.upfront),
-                  purchase.has_placeholder_prices ? i18n("placeholder prices") : ""});
+  rows.push_back(
+      {i18n("Total"), "", "", amount(purchase.designs[*purchase.chosen_index].costs.upfront),
+       std::ranges::any_of(parts, &PartCosts::is_placeholder) ? i18n("placeholder prices") : ""});
   return rows;
 }
 

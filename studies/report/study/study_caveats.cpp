@@ -10,6 +10,7 @@
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines::report {
 namespace {
@@ -53,9 +54,7 @@ AssumptionList unchecked_in_any_design(const StudyEstimates& estimates) {
   return all;
 }
 
-SummaryLines incident_caveats(const Study& study, const StudyEstimates& estimates) {
-  if (study.campaign.has_legacy_assessment)
-    return {{"Incidents", "none in a store of an earlier release; run the study in a new store"}};
+SummaryLines incident_caveats(const StudyEstimates& estimates) {
   const Localiser english(Language::english);
   std::size_t count = 0;
   std::string example;
@@ -84,6 +83,16 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                      std::ranges::count(designs, false, &EstimatedDesign::is_complete), total),
          SummaryTone::warning});
   }
+  if (!std::ranges::all_of(designs, &EstimatedDesign::is_of_this_release)) {
+    lines.push_back(
+        {"Outdated",
+         fmt::format("these figures are from nines {}, and only the differences and verdicts are "
+                     "derived by {}; `nines study resume` archives them and simulates again",
+                     estimates.format_other_simulator_versions(), version()),
+         SummaryTone::warning});
+  }
+  for (const Diagnostic& column : loaded.missing_units_in_table)
+    lines.push_back({"Warning", column.message.english(), SummaryTone::warning});
   if (loaded.study->solved_form == DistributionForm::memoryless) {
     lines.push_back({"Warning",
                      "`memoryless` made all times exponential, so the figures are not exact for "
@@ -105,7 +114,7 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
   }
   if (const std::string text = checked_assumptions_text(estimates); !text.empty())
     lines.push_back({"Assumed", text, SummaryTone::warning});
-  append(lines, incident_caveats(*loaded.study, estimates));
+  append(lines, incident_caveats(estimates));
   const auto not_shown = std::ranges::count_if(designs, [](const EstimatedDesign& design) {
     return find_objective_not_shown(design.estimates) != nullptr;
   });

@@ -52,16 +52,15 @@ void add_strict_verdicts_json(Json& design_json, const Estimates& estimates) {
 }
 
 /// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
-/// measures that it selects are included.
-void add_estimate_lists(Json& json, const Assessment& estimates,
+/// differences that it selects are included.
+void add_estimate_lists(Json& json, const std::vector<NamedEstimate>& rows,
+                        const Assessment& estimates,
                         const std::vector<DesignDifference>& differences, const Study* study) {
   const auto is_reported = [&](const NamedEstimate& f) {
     return study == nullptr || reports_measure(*study, f.measure);
   };
   json["estimates"] = Json::array();
-  for (const NamedEstimate& f :
-       study != nullptr ? rows_to_export(*study, estimates) : flatten_estimates(estimates))
-    json["estimates"].push_back(to_row(f).to_json());
+  for (const NamedEstimate& f : rows) json["estimates"].push_back(to_row(f).to_json());
   add_design_incidents_json(json, estimates);
   json["differences"] = Json::array();
   for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
@@ -347,7 +346,8 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
     entry["stopped_by"] = !design.is_complete || design.runs == 0       ? Json(nullptr)
                           : design.stop_reason == StopReason::precision ? Json("precision")
                                                                         : Json("runs");
-    add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
+    add_estimate_lists(entry, rows_to_export(study, design), design.estimates,
+                       design.differences_from_reference, &study);
     if (design.has_figures()) add_assumptions_json(entry, design.estimates);
     add_strict_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
@@ -358,6 +358,8 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
 std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
                       bool dataframe_csv) {
   const Study& study = *loaded.study;
+  const bool has_other_release =
+      !std::ranges::all_of(estimates.designs, &EstimatedDesign::is_of_this_release);
   std::vector<Row> rows;
   for (const EstimatedDesign& design : estimates.designs) {
     Row leading_cells = design_levels_row(study, design.index);
@@ -370,13 +372,14 @@ std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates
     leading_cells.add("runs", design.runs);
     const auto add = [&](const NamedEstimate& f) {
       rows.push_back(Row(leading_cells).add(csv_row(f, dataframe_csv, "subject")));
+      if (has_other_release) rows.back().add("simulator", design.other_simulator_versions);
     };
     if (rows.empty()) add({});
     // The rows of a table keep their places, since a method such as Sobol's relies on them.
     if (!design.has_figures() && study.sweep == SweepKind::table)
       add({"", design.invalid_reason.empty() ? "not_started" : "invalid", {1.0, 1.0, 1.0}});
     if (!design.has_figures()) continue;
-    for (const NamedEstimate& f : rows_to_export(study, design.estimates)) add(f);
+    for (const NamedEstimate& f : rows_to_export(study, design)) add(f);
     for (const auto& [f, d] : differences_as_named_estimates(design.differences_from_reference,
                                                              design.estimates.rate_basis, "")) {
       if (reports_measure(study, f.measure))
@@ -451,7 +454,7 @@ std::string designs_table_text(const LoadedStudy& loaded, const StudyEstimates& 
       if (s.name != service) continue;
       append(cells, study.reported_measures.empty()
                         ? default_table_cells(scaled, s, columns)
-                        : selected_measure_cells(rows_to_export(study, design.estimates),
+                        : selected_measure_cells(rows_to_export(study, design),
                                                  study.reported_measures, basis, s));
     }
     table.add_row(cells);
@@ -641,7 +644,8 @@ std::string comparison_json(const Comparison& comparison,
   for (const ComparedDesign& design : comparison.designs) {
     add_skipped();
     Json entry = {{"name", design.name}};
-    add_estimate_lists(entry, design.estimates, design.differences, nullptr);
+    add_estimate_lists(entry, flatten_estimates(design.estimates), design.estimates,
+                       design.differences, nullptr);
     add_assumptions_json(entry, design.estimates);
     add_strict_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));

@@ -10,7 +10,10 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/study/definition/factor_reading.hpp"
+#include "studies/study/definition/plain_numbers.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/unit_spelling.hpp"
+#include "topologies/loading/warnings.hpp"
 
 namespace nines {
 namespace {
@@ -79,14 +82,16 @@ std::string with_standard_number(std::string_view cell, DecimalMark mark) {
   std::string_view rest = cell;
   const std::optional<double> number = consume_number(rest, mark);
   if (!number) return std::string(cell);
-  const std::string joined =
-      fmt::format("{}{}", *number, rest.substr(rest.starts_with(' ') ? 1 : 0));
-  return parse_si_value(joined) ? joined : fmt::format("{}{}", *number, rest);
+  const std::string_view unit = rest.substr(rest.starts_with(' ') ? 1 : 0);
+  const std::string joined = fmt::format("{}{}", *number, unit);
+  return number_prefix_length(unit) == 0 && parse_si_value(joined)
+             ? joined
+             : fmt::format("{}{}", *number, rest);
 }
 
 }  // namespace
 
-DesignTable::DesignTable(const std::string& text, YamlValue& study, const YamlValue& topology,
+DesignTable::DesignTable(const std::string& text, YamlValue& study, const LoadResult& topology,
                          Diagnostics& of_study, Diagnostics& of_table)
     : settings_(*find_node(study, {"sweep", "table"})),
       factors_(study.find("factors") != nullptr ? *study.find("factors") : YamlValue()),
@@ -114,8 +119,10 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const YamlVa
                                            lines_.size(), kMaxDesigns));
     return;
   }
-  classify_columns(names != nullptr ? of_study_ : of_table_);
-  const DecimalMark mark = detect_decimal_mark(csv.separator());
+  Diagnostics& of_names = names != nullptr ? of_study_ : of_table_;
+  classify_columns(of_names);
+  const std::optional<DecimalMark> evident_mark = detect_decimal_mark(csv.separator());
+  const DecimalMark mark = evident_mark.value_or(DecimalMark::point);
   if (!of_table_.empty() || !of_study_.empty()) return;
   for (Column& column : columns_) {
     if (column.is_identifier) {
@@ -126,23 +133,41 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const YamlVa
     const bool is_key_path = factors_.find(column.name) == nullptr;
     YamlValue& factor = entry_in(factors_, column.name, file_span);
     if (is_key_path) entry_in(factor, "path", file_span) = scalar_at(column.name, file_span);
+    column.unit = unit_of(column, factor, of_names);
+    if (column.unit.empty()) check_scale(column, mark, factor);
+    if (!evident_mark) warn_about_ambiguous_cell(column);
     add_values(column, mark, factor);
   }
   entry_in(study, "factors", file_span) = std::move(factors_);
 }
 
 bool DesignTable::names_input(const std::string& name) const {
-  return factors_.find(name) != nullptr || (name.find('.') != std::string::npos &&
-                                            !find_document_paths(topology_, name).paths.empty());
+  return factors_.find(name) != nullptr ||
+         (name.find('.') != std::string::npos &&
+          !find_document_paths(topology_.root, name).paths.empty());
+}
+
+/// Splits a unit off the name of an input: "mttf (h)" or "mttf [h]".
+DesignTable::Column DesignTable::column_named(const std::string& name, SourceSpan span) const {
+  const std::vector<std::string> known = names_in(&factors_);
+  Column whole{spelled_as_in(known, name), span};
+  const std::size_t open = name.ends_with(')')   ? name.rfind('(')
+                           : name.ends_with(']') ? name.rfind('[')
+                                                 : std::string::npos;
+  if (open == std::string::npos || open == 0 || names_input(whole.name) ||
+      contains(names_in(settings_.find("id")), name))
+    return whole;
+  const std::string input = name.substr(0, name.find_last_not_of(' ', open - 1) + 1);
+  Column split{spelled_as_in(known, input), span, name.substr(open + 1, name.size() - open - 2)};
+  return names_input(split.name) ? split : whole;
 }
 
 /// Takes the first row that names an input as the header. Returns the first row of data.
 std::size_t DesignTable::read_header(const CsvTable& csv) {
-  const std::vector<std::string> known = names_in(&factors_);
   for (std::size_t row = 0; row < std::min(csv.row_count(), kMaxRowsAboveHeader); ++row) {
     columns_.clear();
     for (const CsvCell& cell : header_cells(csv, row))
-      columns_.push_back({spelled_as_in(known, std::string(cell.text)), cell.span});
+      columns_.push_back(column_named(std::string(cell.text), cell.span));
     if (std::ranges::none_of(columns_, [&](const Column& c) { return names_input(c.name); }))
       continue;
     // R's write.table gives the column of row names no cell in the header.
@@ -161,7 +186,7 @@ std::size_t DesignTable::read_header(const CsvTable& csv) {
 /// Returns the first row of data. Reports a header of other names, which would become a design.
 std::size_t DesignTable::use_given_names(const CsvTable& csv, const YamlValue& names) {
   const std::vector<std::string> given = names_in(&names);
-  for (const std::string& name : given) columns_.push_back({name, names.span});
+  for (const std::string& name : given) columns_.push_back(column_named(name, names.span));
   std::vector<std::string> first;
   for (const CsvCell& cell : header_cells(csv, 0))
     first.push_back(spelled_as_in(given, std::string(cell.text)));
@@ -227,7 +252,7 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
       of_names.add_error(column.span, Message("two columns are named '{}'", column.name));
     } else if (!column.is_identifier && !names_input(column.name)) {
       const std::string closest = closest_name(column.name, names_in(&factors_));
-      const Diagnostic of_path = find_document_paths(topology_, column.name).error;
+      const Diagnostic of_path = find_document_paths(topology_.root, column.name).error;
       of_names.add_error(column.span,
                          Message("column '{}' is neither a factor nor a key path", column.name),
                          !closest.empty() ? suggestion_for(column.name, {closest})
@@ -260,8 +285,8 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
 }
 
 /// Programs write a decimal point. Semicolons or tabs suggest a spreadsheet, where "1.500" may
-/// be 1500.
-DecimalMark DesignTable::detect_decimal_mark(char separator) const {
+/// be 1500. Returns nullopt if no cell tells.
+std::optional<DecimalMark> DesignTable::detect_decimal_mark(char separator) const {
   DecimalMarkDetector detector;
   for (const Column& column : columns_) {
     for (const CsvCell& cell : column.cells) {
@@ -271,7 +296,7 @@ DecimalMark DesignTable::detect_decimal_mark(char separator) const {
   const std::string_view ambiguous = detector.ambiguous_cell();
   if (detector.detected_mark() || ambiguous.empty() ||
       (separator != ';' && separator != '\t' && ambiguous.find(',') == std::string_view::npos))
-    return detector.detected_mark().value_or(DecimalMark::point);
+    return detector.detected_mark();
   for (const Column& column : columns_) {
     const auto cell = std::ranges::find(column.cells, ambiguous, &CsvCell::text);
     if (cell == column.cells.end()) continue;
@@ -282,14 +307,74 @@ DecimalMark DesignTable::detect_decimal_mark(char separator) const {
                         "with commas between the cells");
     break;
   }
-  return DecimalMark::point;
+  return std::nullopt;
+}
+
+/// Returns the unit that the header or the factor states, or "".
+std::string DesignTable::unit_of(const Column& column, const YamlValue& factor,
+                                 Diagnostics& of_names) const {
+  std::string of_factor = factor.find("unit") != nullptr ? factor.find("unit")->text : "";
+  if (column.unit.empty()) return of_factor;
+  const auto one_in = [](std::string_view unit) {
+    return with_time_symbols(fmt::format("1 {}", unit.substr(unit.starts_with("1/") ? 1 : 0)));
+  };
+  const std::string one = with_standard_number(one_in(column.unit), DecimalMark::point);
+  const Parameter* const key = key_of_factor(factor, topology_.root);
+  const bool is_quantity = key != nullptr && key->type == ValueType::quantity;
+  const bool is_time =
+      key != nullptr && (key->type == ValueType::distribution || key->type == ValueType::mean_time);
+  const bool fits =
+      is_quantity || is_time
+          ? parse_quantity(one, is_time ? Dimension::duration : key->dimension).value.has_value()
+          : key != nullptr && key->type == ValueType::member_count_or_share && column.unit == "%";
+  if (!fits && column.unit != kSiUnit) {
+    of_names.add_error(column.span, Message("'{}' is not a unit of '{}'", column.unit, column.name),
+                       "write a unit that a topology takes for this key, or none for a count");
+  } else if (!of_factor.empty() && of_factor != column.unit &&
+             with_standard_number(one_in(of_factor), DecimalMark::point) != one) {
+    of_names.add_error(column.span,
+                       Message("column '{}' is in {}, but its factor has the unit {}", column.name,
+                               column.unit, of_factor),
+                       "state the unit only once");
+  }
+  return fits ? one.substr(1) : std::string(kSiUnit);
+}
+
+void DesignTable::check_scale(const Column& column, DecimalMark mark, const YamlValue& factor) {
+  std::vector<double> numbers;
+  SourceSpan first;
+  for (const CsvCell& cell : column.cells) {
+    const auto number = parse_number(with_standard_number(cell.text, mark)).value;
+    if (number && numbers.empty()) first = cell.span;
+    if (number) numbers.push_back(*number);
+  }
+  for (const std::string& key_path : names_in(factor.find("path"))) {
+    for (const DocumentPath& path : find_document_paths(topology_.root, key_path).paths) {
+      const std::optional<ScaleMismatch> mismatch = find_scale_mismatch(numbers, path, topology_);
+      if (!mismatch) continue;
+      return missing_units_.add_error(
+          first, Message("column '{}': its median {}", column.name, mismatch->message),
+          Message("put the unit in the column's name, as in '{0} ({1})', or '{0} (SI)' to mean {2}",
+                  column.name, mismatch->likely_unit, mismatch->in_si_unit));
+    }
+  }
+}
+
+/// The levels no longer show how a number was written, so the designs cannot warn of it.
+void DesignTable::warn_about_ambiguous_cell(const Column& column) {
+  const std::size_t earlier = warnings_.size();
+  const std::string unit = column.unit == kSiUnit ? "" : column.unit;
+  for (auto cell = column.cells.begin(); cell != column.cells.end() && warnings_.size() == earlier;
+       ++cell) {
+    warn_about_ambiguous_decimal_points(
+        scalar_at(with_unit(std::string(cell->text), unit, nullptr), cell->span), warnings_);
+  }
 }
 
 /// A cell stays one scalar, whatever it contains: it is never parsed as YAML.
 void DesignTable::add_values(Column& column, DecimalMark mark, YamlValue& factor) const {
-  const Parameter* const key = key_of_factor(factor, topology_);
-  const std::string unit =
-      factor.find("unit") != nullptr ? factor.find("unit")->text : std::string(kSiUnit);
+  const Parameter* const key = key_of_factor(factor, topology_.root);
+  const std::string_view unit = column.unit.empty() ? kSiUnit : column.unit;
   const bool is_count = factor.find("count") != nullptr;
   const std::vector<std::string> choices =
       names_in(factor.find(factor.find("of") != nullptr ? "of" : "choices"));

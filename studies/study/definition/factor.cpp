@@ -58,7 +58,9 @@ std::optional<double> parse_si_value(const std::string& text) {
 std::string with_unit(const std::string& text, std::string_view unit, const Parameter* key) {
   const std::optional<double> number = parse_number(text).value;
   if (!number) return text;
-  if (unit != kSiUnit) return text + std::string(unit);
+  // A digit must not join the number: "5" in "1/s" is not "51/s".
+  if (unit != kSiUnit)
+    return text + (number_prefix_length(unit) > 0 ? " " : "") + std::string(unit);
   if (key == nullptr) return text;
   if (key->type == ValueType::distribution || key->type == ValueType::mean_time) return text + "s";
   if (key->type != ValueType::quantity) return text;

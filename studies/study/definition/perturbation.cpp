@@ -9,7 +9,6 @@
 #include "studies/uncertainty/perturbed_inputs.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/regex.hpp"
-#include "topologies/language/standard_spellings.hpp"
 
 namespace nines {
 namespace {
@@ -28,7 +27,7 @@ void replace_scalars_by_path(YamlValue& node, const std::string& path,
   }
   for (YamlValue& item : node.items) replace_scalars_by_path(item, path, texts);
   for (auto& [key, value] : node.entries) {
-    replace_scalars_by_path(value, (path.empty() ? "" : path + ".") + key_as_written(key), texts);
+    replace_scalars_by_path(value, (path.empty() ? "" : path + ".") + key.text, texts);
   }
 }
 

@@ -541,9 +541,6 @@ class StudyReader {
   void read_simulation_settings(Study& study) {
     Campaign& campaign = study.campaign;
     campaign = default_campaign(*base_topology());
-    campaign.splits_frequent_and_rare_impact = loaded_study_.texts.splits_frequent_and_rare_impact;
-    campaign.has_legacy_assessment = loaded_study_.texts.has_legacy_assessment;
-    campaign.stops_despite_undersampling = loaded_study_.texts.stops_despite_sampling_warnings;
     const Settings& s = settings_;
     if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&
         !s.has("experiment")) {
@@ -553,9 +550,8 @@ class StudyReader {
     if (s.has("precision")) {
       campaign.precision = s.number("precision");
       if (!s.has("runs")) campaign.runs = kMaxRunsPerDesign;
-      campaign.skips_minimum_work = loaded_study_.texts.skips_minimum_work;
-      campaign.has_brief_rare_event_sampling = campaign.skips_minimum_work &&
-                                               campaign.sampling == Sampling::with_rare_events &&
+      campaign.skips_minimum_work = true;
+      campaign.has_brief_rare_event_sampling = campaign.sampling == Sampling::with_rare_events &&
                                                *campaign.precision >= kCoarsePrecision;
       if (s.has("precision_of"))
         campaign.precision_measure = resolve_measure_key(s.text("precision_of"));

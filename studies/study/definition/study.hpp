@@ -133,21 +133,12 @@ struct StudySourceTexts {
   std::string table_path;  ///< empty if the study has no table of designs
   std::string table_text;
   ReferencedDataFiles data_files;  ///< data files that the topology and its designs refer to
-  /// In old stores, a design stops once it reaches the target precision, despite sampling warnings.
-  bool stops_despite_sampling_warnings = false;
-  /// Turns off rare-event sampling. Set by `--no-rare-events`, and in stores that predate that
-  /// sampling.
-  bool rare_event_sampling_disabled = false;
-  /// Undersampled causes widen the confidence intervals of differences between designs. False in
-  /// old stores, so that their exports do not change.
-  bool undersampling_widens_differences = true;
-  bool splits_frequent_and_rare_impact = true;  ///< see `Campaign`; likewise false in old stores
-  bool has_legacy_assessment = false;           ///< see `Campaign`
-  /// See `Campaign`. False in old stores, also when they are resumed, so that they keep their
-  /// blocks.
-  bool skips_minimum_work = true;
+  bool rare_event_sampling_disabled = false;  ///< by `--no-rare-events`
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
+
+  /// Returns the paths of the files that the texts were read from.
+  std::vector<std::string> paths() const;
 };
 /// The string members of `StudySourceTexts`, with their keys in the store's `study` table.
 inline constexpr std::array<std::pair<const char*, std::string StudySourceTexts::*>, 8>
@@ -169,6 +160,9 @@ struct LoadedStudy {
   std::vector<Diagnostic> diagnostics = {};      ///< errors in the study file
   std::vector<Diagnostic> catalogue_diagnostics = {};
   std::vector<Diagnostic> table_diagnostics = {};
+  /// `load_study_file` makes these errors. A stored study must still open.
+  std::vector<Diagnostic> missing_units_in_table = {};
+  std::vector<Diagnostic> table_warnings = {};
 };
 
 /// From this precision up, tuning the rare-event sampling in full would take longer than it saves.
@@ -208,8 +202,9 @@ LoadResult load_design_keeping_removed_entries(const Study& study, const LoadRes
 std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, const LoadResult& base,
                                                          std::size_t design);
 
-/// Loads every design, and returns the formatted errors ("" if all are valid). Adds the data files
-/// that only designs use to `loaded.texts`. `progress` receives the number of designs checked.
+/// Loads every design, and returns the formatted errors, and the warnings of a table. Adds the data
+/// files that only designs use to `loaded.texts`. `progress` receives the number of designs
+/// checked.
 std::string validate_designs(LoadedStudy& loaded,
                              const std::function<void(std::size_t)>& progress = {},
                              std::size_t* invalid_count = nullptr);

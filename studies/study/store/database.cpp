@@ -42,17 +42,10 @@ std::string resolve_links(const std::string& path) {
                         : ""));
 }
 
-/// True on a network file system, where WAL mode does not work because it needs memory shared by
-/// all connections (SQLite, "Write-Ahead Logging", "Overview").
-bool is_on_network_file_system(const std::string& path) {
+/// Returns 0 if the type is not known.
+std::uint32_t file_system_type_of(const std::string& path) {
   struct statfs fs_info {};
-  if (statfs(path.c_str(), &fs_info) != 0) return false;
-  // Magic numbers from statfs(2), and from the sources of Lustre, BeeGFS and Spectrum Scale.
-  constexpr std::array<std::uint32_t, 9> kNetworkFileSystems{
-      0x6969 /*NFS*/,        0x517B /*SMB*/,        0xFF534D42 /*CIFS*/,
-      0xFE534D42 /*SMB2*/,   0x00C36400 /*Ceph*/,   0x5346414F /*AFS*/,
-      0x0BD00BD0 /*Lustre*/, 0x19830326 /*BeeGFS*/, 0x47504653 /*GPFS*/};
-  return contains(kNetworkFileSystems, static_cast<std::uint32_t>(fs_info.f_type));
+  return statfs(path.c_str(), &fs_info) == 0 ? static_cast<std::uint32_t>(fs_info.f_type) : 0;
 }
 
 [[noreturn]] void throw_last_error(sqlite3* database, const std::string& path) {
@@ -224,10 +217,24 @@ void Database::choose_journal_mode() const {
   // simulates those blocks again. NORMAL is safe from corruption only in WAL mode, which not every
   // file system allows (SQLite, "PRAGMA synchronous").
   bool uses_wal = false;
-  Statement mode = prepare(is_on_network_file_system(path_) ? "PRAGMA journal_mode = DELETE"
-                                                            : "PRAGMA journal_mode = WAL");
+  Statement mode = prepare(supports_write_ahead_log(file_system_type_of(path_))
+                               ? "PRAGMA journal_mode = WAL"
+                               : "PRAGMA journal_mode = DELETE");
   while (mode.step()) uses_wal = mode.column_text(0) == "wal";
   execute(uses_wal ? "PRAGMA synchronous = NORMAL" : "PRAGMA synchronous = FULL");
+}
+
+void Database::read_changed_copy(const std::function<void(const Database&)>& change) {
+  sqlite3* const original = std::exchange(connection_, nullptr);
+  // With an empty name, SQLite creates a private file, and deletes it on closing.
+  sqlite3_open("", &connection_);
+  sqlite3_backup* const backup = sqlite3_backup_init(connection_, "main", original, "main");
+  const bool is_copied = backup != nullptr && sqlite3_backup_step(backup, -1) == SQLITE_DONE;
+  sqlite3_backup_finish(backup);
+  sqlite3_close_v2(original);
+  if (!is_copied) throw_last_error(connection_, path_);
+  change(*this);
+  execute("PRAGMA query_only = ON");
 }
 
 void Database::connect(int flags, const std::string& uri_query) {
@@ -283,6 +290,20 @@ void Database::check_integrity() {
 bool Database::has_journal_file(const char* suffix) const {
   struct stat journal {};
   return stat((path_ + suffix).c_str(), &journal) == 0 && journal.st_size > 0;
+}
+
+bool supports_write_ahead_log(std::uint32_t file_system_type) {
+  // The log needs memory that all connections share (SQLite, "Write-Ahead Logging", "Overview").
+  // Network file systems, FUSE and the 9p of WSL do not guarantee that. The numbers are from
+  // statfs(2), and from the source of OpenZFS.
+  constexpr std::array<std::uint32_t, 7> kLocalFileSystems{0xEF53 /*ext2 to ext4*/,
+                                                           0x58465342 /*XFS*/,
+                                                           0x9123683E /*Btrfs*/,
+                                                           0x2FC12FC1 /*ZFS*/,
+                                                           0xF2F52010 /*F2FS*/,
+                                                           0x01021994 /*tmpfs*/,
+                                                           0x794C7630 /*overlayfs*/};
+  return contains(kLocalFileSystems, file_system_type);
 }
 
 void remove_journals(const std::string& path) {

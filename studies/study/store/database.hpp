@@ -57,7 +57,7 @@ class Statement {
 };
 
 /// Excludes other writers of a store; readers are not affected. It locks a separate file, which
-/// earlier releases also do and which covers a store that is still being created. It also locks the
+/// covers a store that is still being created. It also locks the
 /// store itself, which covers hard links and a store that was renamed.
 class WriterLock {
  public:
@@ -97,6 +97,8 @@ class Database {
   /// Chooses the fastest journal mode that is safe on this file system: a write-ahead log with
   /// `synchronous = NORMAL`, or else a rollback journal with `synchronous = FULL`.
   void choose_journal_mode() const;
+  /// Leaves the file as it is, and from now on reads a temporary copy that `change` has changed.
+  void read_changed_copy(const std::function<void(const Database&)>& change);
 
  private:
   void connect(int flags, const std::string& uri_query = {});
@@ -109,6 +111,10 @@ class Database {
   OpenMode mode_;
   sqlite3* connection_ = nullptr;
 };
+
+/// True for the `f_type` (statfs(2)) of a file system on which a write-ahead log is known to be
+/// safe.
+bool supports_write_ahead_log(std::uint32_t file_system_type);
 
 /// Removes the journal files that SQLite may have left beside a database.
 void remove_journals(const std::string& path);

@@ -15,7 +15,7 @@ namespace {
 constexpr int kApplicationId = 0x6E696E65;  // "nine" in ASCII
 
 // For the encoding of `block.summary`, see models/measures/summary_bytes.hpp.
-constexpr const char* kSchemaVersion3Sql = R"(
+constexpr const char* kStudyTablesSql = R"(
 CREATE TABLE study(key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE file(              -- that the topology and its designs name
   name TEXT PRIMARY KEY,
@@ -24,7 +24,9 @@ CREATE TABLE file(              -- that the topology and its designs name
 CREATE TABLE design(
   id INTEGER PRIMARY KEY,       -- from 1
   label TEXT NOT NULL,
-  stopped_by TEXT               -- 'runs', 'precision' or 'solved'; null: it is not done
+  stopped_by TEXT,              -- 'runs', 'precision' or 'solved'; null: it is not done
+  simulator TEXT,               -- the versions of nines that simulated its blocks
+  build TEXT                    -- the program that last wrote or replayed them
 );
 CREATE TABLE level(
   design INTEGER NOT NULL REFERENCES design(id),
@@ -69,9 +71,7 @@ CREATE VIEW progress AS
 )";
 
 // Each `archived_` table has an archive number, followed by the columns of the original table.
-constexpr const char* kUpgradeToVersion4Sql = R"(
-ALTER TABLE design ADD COLUMN simulator TEXT;
-ALTER TABLE design ADD COLUMN build TEXT;
+constexpr const char* kArchiveTablesSql = R"(
 CREATE TABLE archived_study(
   archive INTEGER NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL,
   PRIMARY KEY(archive, key)
@@ -96,35 +96,6 @@ CREATE TABLE archived_estimate(
 ) WITHOUT ROWID;
 )";
 
-void check_schema_version(const std::string& path, std::int64_t schema_version) {
-  if (schema_version >= kOldestSchemaVersion && schema_version <= kCurrentSchemaVersion) return;
-  throw StoreError(
-      fmt::format("{}: has store format version {}; this version of nines supports {} to {}", path,
-                  schema_version, kOldestSchemaVersion, kCurrentSchemaVersion));
-}
-
-/// Reads the version with `PRAGMA user_version`, since the file header may lag behind the WAL.
-std::int64_t read_schema_version(const Database& database) {
-  const std::int64_t schema_version = database.query_int("PRAGMA user_version");
-  check_schema_version(database.path(), schema_version);
-  return schema_version;
-}
-
-/// Returns SQL that derives a design's `simulator` and `build` columns in schema 2 or 3. Three
-/// releases call themselves 0.1.0; the schema version and the study key 'precise' tell them apart.
-std::pair<std::string, std::string> legacy_version_columns_sql(std::int64_t schema_version) {
-  const auto if_simulated = [](const std::string& value) {
-    return fmt::format(
-        "CASE WHEN EXISTS(SELECT 1 FROM block WHERE block.id BETWEEN design.id << 32 AND "
-        "(design.id << 32) + 4294967295) THEN {} END",
-        value);
-  };
-  return {
-      if_simulated("(SELECT value FROM study WHERE key = 'version')"),
-      if_simulated(fmt::format("'layout {}.' || (SELECT count(*) FROM study WHERE key = 'precise')",
-                               schema_version))};
-}
-
 }  // namespace
 
 void check_file_header(const std::string& path) {
@@ -144,35 +115,23 @@ void check_file_header(const std::string& path) {
   if (read_big_endian(68) != kApplicationId) {
     throw StoreError(fmt::format("{}: is an SQLite database, but not a nines store", path));
   }
-  check_schema_version(path, read_big_endian(60));
+  check_layout(path, read_big_endian(60));
+}
+
+void check_layout(const std::string& path, std::int64_t layout) {
+  if (layout >= kOldestLayout && layout <= kCurrentLayout) return;
+  throw StoreError(
+      fmt::format("{}: has store format version {}; this version of nines supports {} to {}", path,
+                  layout, kOldestLayout, kCurrentLayout));
 }
 
 void create_tables(const Database& database) {
   database.execute(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {};",
-                               kApplicationId, kCurrentSchemaVersion));
-  database.execute(kSchemaVersion3Sql);
-  database.execute(kUpgradeToVersion4Sql);
+                               kApplicationId, kCurrentLayout));
+  database.execute(kStudyTablesSql);
+  create_archive_tables(database);
 }
 
-void migrate_schema(const Database& database) {
-  const std::int64_t schema_version = read_schema_version(database);
-  if (schema_version == kCurrentSchemaVersion) return;
-  const auto legacy_columns = legacy_version_columns_sql(schema_version);
-  database.in_transaction([&] {
-    database.execute(kUpgradeToVersion4Sql);
-    database.execute(fmt::format("UPDATE design SET simulator = {}, build = {}",
-                                 legacy_columns.first, legacy_columns.second));
-    database.execute(fmt::format("PRAGMA user_version = {}", kCurrentSchemaVersion));
-  });
-  // Checkpoint, because older releases read the schema version from the file header, not the WAL.
-  database.execute("PRAGMA wal_checkpoint(FULL)");
-}
-
-std::string design_table_sql(const Database& database) {
-  const std::int64_t schema_version = read_schema_version(database);
-  if (schema_version == kCurrentSchemaVersion) return "design";
-  const auto [simulator, build] = legacy_version_columns_sql(schema_version);
-  return fmt::format("(SELECT *, {} AS simulator, {} AS build FROM design)", simulator, build);
-}
+void create_archive_tables(const Database& database) { database.execute(kArchiveTablesSql); }
 
 }  // namespace nines::store

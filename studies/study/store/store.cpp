@@ -16,6 +16,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/run/blocks.hpp"
+#include "studies/study/store/migration.hpp"
 #include "studies/study/store/schema.hpp"
 #include "studies/version/version.hpp"
 
@@ -75,6 +76,16 @@ void throw_if_exists(const std::string& path) {
 
 }  // namespace
 
+bool StoredDesignMetadata::is_of_this_release() const {
+  // Each version begins with its release, and may go on with " (commit …)".
+  for (std::string_view rest = simulator_versions; !rest.empty();) {
+    if (rest.substr(0, rest.find_first_of(" ,")) != version()) return false;
+    const std::size_t end = rest.find(kVersionSeparator);
+    rest = end == rest.npos ? "" : rest.substr(end + kVersionSeparator.size());
+  }
+  return true;
+}
+
 std::string describe_this_machine() {
   utsname name{};
   if (uname(&name) != 0) return "unknown";
@@ -95,7 +106,6 @@ struct Store::SharedFile {
 
   std::shared_ptr<store::WriterLock> lock;  ///< null for a reader; outlives the connection
   Database database;
-  std::string design_table_sql = "design";  ///< a subquery when reading an older schema
 };
 
 Store::Store(std::shared_ptr<SharedFile> file, std::uint32_t archive)
@@ -149,13 +159,13 @@ Store Store::open(const std::string& path, Access access) {
   store::check_file_header(path);
   if (access == Access::read) {
     auto file = std::make_shared<SharedFile>(nullptr, path, Database::OpenMode::read);
-    file->design_table_sql = store::design_table_sql(file->database);
+    if (store::needs_migration(file->database)) file->database.read_changed_copy(store::migrate);
     return {std::move(file), 0};
   }
   const auto lock = std::make_shared<store::WriterLock>(path);
   lock->lock_store(path);
   auto file = std::make_shared<SharedFile>(lock, path, Database::OpenMode::write);
-  store::migrate_schema(file->database);
+  if (store::needs_migration(file->database)) store::migrate(file->database);
   file->database.choose_journal_mode();
   return {std::move(file), 0};
 }
@@ -172,7 +182,7 @@ void Store::in_transaction(const std::function<void()>& work) {
 
 /// Returns the table or subquery to put after `SELECT ... FROM`.
 std::string Store::table_sql(const std::string& name) const {
-  if (archive_number_ == 0) return name == "design" ? file_->design_table_sql : name;
+  if (archive_number_ == 0) return name;
   return fmt::format("(SELECT * FROM archived_{} WHERE archive = {})", name, archive_number_);
 }
 
@@ -213,16 +223,8 @@ void Store::add_data_files(const ReferencedDataFiles& files) {
 
 StudySourceTexts Store::study_source_texts() const {
   StudySourceTexts texts;
-  for (const auto& [key, text] : kStudyTextKeys) {
-    const bool is_in_every_release = !std::string_view(key).starts_with("table");
-    texts.*text = is_in_every_release ? setting(key) : find_setting(key).value_or("");
-  }
-  texts.stops_despite_sampling_warnings = !find_setting("precise");
-  texts.rare_event_sampling_disabled = !find_setting("copies");
-  texts.undersampling_widens_differences = find_setting("differences").has_value();
-  texts.splits_frequent_and_rare_impact = find_setting("frequent impact").has_value();
-  texts.has_legacy_assessment = !find_setting("assessment");
-  texts.skips_minimum_work = find_setting("work").has_value();
+  for (const auto& [key, text] : kStudyTextKeys) texts.*text = setting(key);
+  texts.rare_event_sampling_disabled = setting("rare_events") == "off";
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
@@ -261,15 +263,7 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     for (const auto& [key, text] : kStudyTextKeys) set_setting(key, texts.*text);
     set_setting("input_hash", loaded.base_topology->topology->input_hash);
     set_setting("shard", fmt::format("{}/{}", shard.number, shard.count));
-    if (!texts.stops_despite_sampling_warnings) set_setting("precise", "past doubt");
-    if (texts.undersampling_widens_differences) set_setting("differences", "widened by warnings");
-    if (texts.splits_frequent_and_rare_impact) set_setting("frequent impact", "from plain runs");
-    if (!texts.has_legacy_assessment) set_setting("assessment", "with unseen causes");
-    if (texts.skips_minimum_work) set_setting("work", "as the precision needs");
-    if (texts.plan_seed ? !texts.rare_event_sampling_disabled
-                        : samples_rare_events(study.campaign.sampling)) {
-      set_setting("copies", "where outages are rare");
-    }
+    set_setting("rare_events", texts.rare_event_sampling_disabled ? "off" : "sampled");
     if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
     add_data_files(texts.data_files);
     database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();
@@ -389,9 +383,9 @@ std::vector<NamedEstimate> Store::saved_estimates(std::uint32_t design) const {
                                             table_sql("estimate") + " WHERE design = ?");
   std::vector<NamedEstimate> estimates;
   for (query.bind_all(design + 1); query.step();) {
-    estimates.push_back({query.column_text(0),
-                         query.column_text(1),
-                         {query.column_double(2), query.column_double(3), query.column_double(4)}});
+    Estimate e{query.column_double(2), query.column_double(3), query.column_double(4)};
+    if (query.is_null(3) && !query.is_null(2)) e.low = -e.low;
+    estimates.push_back({query.column_text(0), query.column_text(1), e});
   }
   return estimates;
 }
@@ -516,7 +510,6 @@ void Store::delete_design_results(std::uint32_t index) {
 
 std::vector<std::uint32_t> Store::archive_numbers() const {
   std::vector<std::uint32_t> numbers;
-  if (file_->design_table_sql != "design") return numbers;  // older schemas have no archives
   Statement query =
       file_->database.prepare("SELECT DISTINCT archive FROM archived_study ORDER BY 1");
   while (query.step()) numbers.push_back(static_cast<std::uint32_t>(query.column_int(0)));

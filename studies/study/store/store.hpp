@@ -33,9 +33,6 @@ class StoreError : public std::runtime_error {
 /// runs, so it is 0 for these blocks. If their summary has no runs either, the design has no
 /// failures to sample.
 inline constexpr std::uint32_t kFirstRareEventBlock = 0xC0000000U;
-/// Earlier releases, with an older method of rare-event sampling, numbered its blocks from here.
-/// These blocks are used only for a design that such a release finished.
-inline constexpr std::uint32_t kFirstLegacyRareEventBlock = 0x80000000U;
 
 /// Index of the block that repeats plain block 0 with typical values. Its `runs` are 0, too.
 inline constexpr std::uint32_t kFirstTypicalBlock = 0xF0000000U;
@@ -72,6 +69,9 @@ struct StoredDesignMetadata {
   std::optional<std::string> stop_reason;  ///< nullopt if the design is not finished
   std::string simulator_versions;          ///< comma-separated; empty if the design has no blocks
   std::string last_build_id;  ///< `build_id()` of the program that last wrote or replayed a block
+
+  /// False if another release of nines simulated any of its blocks.
+  bool is_of_this_release() const;
 };
 
 /// The metadata of a stored block, without its summary.
@@ -92,7 +92,7 @@ class Store {
   static Store create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                       const std::function<void(Store&)>& fill = {});
   enum class Access : unsigned char { read, write };
-  /// Opens a store of this release or an earlier one; for writing, an older schema is migrated.
+  /// Opens a store. One of another layout is migrated: for reading, in a temporary copy.
   /// Other files, and damaged ones, are refused and left unchanged. There is one writer at a time.
   static Store open(const std::string& path, Access access);
 
@@ -125,7 +125,7 @@ class Store {
   /// Marks a design as finished, and stores its estimates.
   void finish_design(std::uint32_t design, const std::string& stop_reason,
                      const std::vector<NamedEstimate>& estimates);
-  /// Returns what `finish_design` stored. A number that was not finite is read as infinity.
+  /// Returns what `finish_design` stored. A number that was not finite is read as unbounded.
   std::vector<NamedEstimate> saved_estimates(std::uint32_t design) const;
   /// Records that this build reproduces a design's blocks, and marks the design as not finished.
   /// The replay compares all bytes but the event count. Under MPI, rank 0 does it alone. Unlike a

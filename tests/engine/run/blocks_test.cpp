@@ -98,7 +98,7 @@ TEST(Blocks, PrecisionChecksAreSpacedGeometrically) {
   EXPECT_EQ(checkpoints, (std::vector<std::uint64_t>{1, 2, 3, 4, 5, 7, 9, 12, 15, 19, 24}));
 }
 
-TEST(Blocks, KeepAContiguousPrefixAtTheTimeLimit) {
+TEST(Blocks, CLOCK_KeepAContiguousPrefixAtTheTimeLimit) {
   RunBlocksOptions options;
   options.max_runs = 1'000'000'000;
   options.threads = 2;
@@ -129,7 +129,7 @@ TEST(Blocks, StopWhenInterrupted) {
 }
 
 /// Each run takes 30 ms, so the time limit cuts a block (2 s) short. Its finished runs still count.
-TEST(Blocks, KeepTheFinishedRunsOfACancelledBlock) {
+TEST(Blocks, CLOCK_KeepTheFinishedRunsOfACancelledBlock) {
   struct SlowWorker final : BlockWorker {
     SimulatedBlock simulate_block(std::uint32_t first, std::uint32_t count,
                                   const std::atomic<bool>& cancelled) override {

@@ -215,7 +215,7 @@ TEST(PublishedChain, FaultTolerantDatabaseWithSharedRepair) {
   EXPECT_EQ(std::floor(database::unavailability(false) * 1e11), 931311.0);
 }
 
-TEST(PublishedChain, FaultTolerantDatabaseWithNonPreemptiveRepair) {
+TEST(PublishedChain, SLOW_FaultTolerantDatabaseWithNonPreemptiveRepair) {
   EXPECT_EQ(std::floor(database::unavailability(true) * 1e11), 1035329.0);
 }
 

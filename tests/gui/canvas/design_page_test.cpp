@@ -15,6 +15,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
 #include "tests/gui/plan/user_input.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
@@ -69,7 +70,7 @@ class DesignPage : public UserInputTest {
 TEST_F(DesignPage, DatabasePairIsDownForHalfAMinuteAtEachFailureOfItsPrimary) {
   add("part:database-pair");
   EXPECT_TRUE(contains_text(form(), "takes over after 30"));
-  window().results_page().start_simulation(640, "1y", 1);
+  start_runs(window().results_page(), 640);
   wait_until_idle();
   // The primary fails every 120 d and every 3.8 y: 3.3 failovers of 30 s a year. Repairs of 38.5 h
   // leave both servers down for another 45 s a year. That is 5.34 nines.

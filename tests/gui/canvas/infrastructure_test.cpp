@@ -4,6 +4,7 @@
 
 #include "engine/base/lists.hpp"
 #include "tests/gui/plan/user_input.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/editing/text/relation_edits.hpp"
 #include "topologies/layout/cable_routing.hpp"
@@ -86,7 +87,7 @@ class Infrastructure : public UserInputTest {
   }
   const Topology& topology() { return document().displayed_topology(); }
   double downtime_s() {
-    window().results_page().start_simulation(4000, "1y", 1);
+    start_runs(window().results_page(), 4000);
     wait_until_idle();
     window().show_page(Page::design);
     return window().results_page().snapshot().service_estimates().downtime_per_year_s.value;

@@ -121,7 +121,7 @@ TEST_F(HtmlReport, RunCommandNeedsNoOtherProgramAndMatchesItsJson) {
   EXPECT_NE(html.find("<td class=\"n\">" + rounded), std::string::npos) << rounded;
 }
 
-TEST_F(HtmlReport, RendersAndPrintsInChromium) {
+TEST_F(HtmlReport, SOFTWARE_RendersAndPrintsInChromium) {
   if (run_shell("command -v chromium").exit_code != 0) GTEST_SKIP() << "there is no chromium";
   make_study_report();
   const std::string browser =

@@ -6,6 +6,7 @@
 #include "studies/report/diagram/diagram_state.hpp"
 #include "studies/report/diagram/diagram_text.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/topologies/layout/unusual_topologies.hpp"
 
@@ -138,7 +139,7 @@ TEST_F(ReplicationDrawing, WrapsLongLinesOfTheEventLog) {
 
 TEST_F(ReplicationDrawing, ReportShowsTheSameStreamsInBothLanguages) {
   window().open_library_topology("two-data-centres");
-  window().results_page().start_simulation(16, "1y", 1);
+  start_runs(window().results_page(), 16);
   wait_until_idle();
   const auto svg = [&](report::Language language) {
     return to_qstring(

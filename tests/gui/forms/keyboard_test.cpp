@@ -105,7 +105,7 @@ TEST_F(Keyboard, FillsInTheShortPropertyFormsOfComponentsDomainsAndGroups) {
   press(Qt::Key_Down);  // changes the rack from rack-a to rack-b
   EXPECT_EQ(focused_name(), "Rack");
   tab_to("Capacity");
-  fill_fields({"250/s", "120d", "1.5h"});
+  fill_fields({"250/s", "", "120d", "1.5h"});
   press(Qt::Key_Space);  // presses the "Add failure mode" button
   tab_to("hardware mttf");
   fill_fields({"5y", "8h"});
@@ -120,7 +120,7 @@ TEST_F(Keyboard, FillsInTheShortPropertyFormsOfComponentsDomainsAndGroups) {
 
   select_in_outline("domain:rack-b");
   press(Qt::Key_0, Qt::AltModifier);
-  fill_fields({"10y", "30min"});
+  fill_fields({"", "10y", "30min"});
   EXPECT_EQ(yaml_value_at({"domains", "rack-b", "failures", "power", "mttf"}), "10y");
   EXPECT_EQ(yaml_value_at({"domains", "rack-b", "failures", "power", "mttr"}), "30min");
   for (const auto& [group, field, key, value] :

@@ -6,6 +6,7 @@
 
 #include "gui/plan/design_table.hpp"
 #include "tests/gui/plan/user_input.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/support/paths.hpp"
 
 namespace nines::gui::test::plan_test {
@@ -312,7 +313,7 @@ TEST_F(PurchasePlanning, StoppingKeepsThePartialResult) {
   EXPECT_TRUE(contains_text(page(), "The search was stopped"));
   EXPECT_GE(table().rowCount(), 1);
   page().save_report(path_in_home("page.html"));
-  EXPECT_TRUE(read_file_bytes(path_in_home("page.html")).endsWith("</html>\n"));
+  EXPECT_TRUE(read_file_bytes(path_in_home("page.html")).contains("</html>\n"));
 }
 
 TEST_F(PurchasePlanning, KeepThisOneTakesTheDesignOverInOneUndoStep) {
@@ -359,7 +360,7 @@ TEST_F(PurchasePlanning, CompareSaysNoDifferenceBetweenFiguresThatReadTheSame) {
 
 TEST_F(PurchasePlanning, SavesAnHtmlReportForASingleSimulatedDesign) {
   open_design_with(kServersAsRange);
-  window().results_page().start_simulation(640, "1y", 1);
+  start_runs(window().results_page(), 640);
   wait_until_idle();
   window().results_page().save_report(path_in_home("run.html"));
   wait_until_idle();

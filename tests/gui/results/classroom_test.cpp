@@ -6,6 +6,7 @@
 
 #include "gui/playback/timeline.hpp"
 #include "gui/style/icons.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test::classroom_test {
@@ -78,7 +79,7 @@ TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {
       "groups: {g: {policy: active_active, members: n}}\n"
       "services: {s: {from: users, through: g}}\n",
       {}, "safe.yaml");
-  w.results_page().start_simulation(640, "1y", 1);
+  start_runs(w.results_page(), 640);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "is never down"));

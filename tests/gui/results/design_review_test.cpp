@@ -8,6 +8,7 @@
 
 #include "gui/style/formatting.hpp"
 #include "tests/gui/menu.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 
@@ -42,7 +43,7 @@ class DesignReview : public MainWindowTest {
   void simulate_library_topology(const char* name, std::uint64_t runs = 640) {
     window().open_library_topology(name);
     window().show_page(Page::results);
-    window().results_page().start_simulation(runs, "1y", 1);
+    start_runs(window().results_page(), runs);
     wait_until_idle();
   }
   const StatusMark& diagram_highlight_of(const char* name) {

@@ -7,6 +7,7 @@
 #include "gui/style/formatting.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "tests/gui/results/results_fixture.hpp"
+#include "tests/gui/run_settings.hpp"
 
 namespace nines::gui::test::key_figures_test {
 namespace {
@@ -64,7 +65,7 @@ TEST_F(KeyFigures, DoNotReportZeroLostWritesUnlessTheyWereCounted) {
 TEST_F(KeyFigures, AreMarkedAsPreliminaryWhileTheSimulationRuns) {
   document().open_text_as_unmodified(to_qstring(one_server_yaml("server")), "a.yaml");
   window().show_page(Page::results);
-  page().start_simulation(2'000'000'000, "1y", 1);
+  start_runs(page(), 2'000'000'000);
   EXPECT_TRUE(wait_for([&] { return summary_texts().contains("Downtime, so far"); }));
   page().job().stop_with_partial_result();
   wait_until_idle();

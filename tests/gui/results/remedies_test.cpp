@@ -10,6 +10,7 @@
 #include "studies/run/simulate.hpp"
 #include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "topologies/document/library.hpp"
 
 namespace nines::gui::test::remedies_test {
@@ -110,7 +111,7 @@ services: {site: {from: users, through: web}}
 
 TEST_F(FindingRemedies, ARunShorterThanTheSloWindowOpensTheSettings) {
   simulate_text(one_server_yaml("server") + "objectives: {availability: 99 %, window: 30d}\n", 8);
-  page().start_simulation(8, "7d", 1);
+  start_runs(page(), 8, "7d");
   EXPECT_TRUE(contains_text(window(), "A run must last at least one SLO window"));
   EXPECT_TRUE(page().findChild<QLineEdit*>("horizon")->isVisible());
 }

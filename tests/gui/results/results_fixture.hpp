@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 
 namespace nines::gui::test {
@@ -51,7 +52,7 @@ class ResultsTest : public MainWindowTest {
     document().open_text_as_unmodified(QString::fromStdString(yaml), "design.yaml");
     ASSERT_TRUE(document().validated_topology()) << yaml;
     window().show_page(Page::results);
-    page().start_simulation(runs, "1y", 1);
+    start_runs(page(), runs);
     wait_until_idle();
   }
 

@@ -13,6 +13,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 
@@ -115,7 +116,7 @@ TEST_F(SimulationRun, CanBePausedResumedAndStopped) {
   w.open_library_topology("web-shop");
   ResultsPage& page = w.results_page();
   w.show_page(Page::results);
-  page.start_simulation(50'000'000, "1y", 1);
+  start_runs(page, 50'000'000);
   ASSERT_TRUE(wait_for([&] { return page.result_without_symmetry_averaging() != nullptr; }));
   QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
   EXPECT_EQ(page.job().state(), SimulationJob::State::paused);
@@ -136,7 +137,7 @@ TEST_F(SimulationRun, CanBePausedResumedAndStopped) {
 
 TEST_F(SimulationRun, WindowClosesPromptlyDuringASimulation) {
   window().open_library_topology("web-shop");
-  window().results_page().start_simulation(50'000'000, "1y", 1);
+  start_runs(window().results_page(), 50'000'000);
   ASSERT_TRUE(wait_for(
       [&] { return window().results_page().result_without_symmetry_averaging() != nullptr; }));
   EXPECT_TRUE(window().close());
@@ -150,7 +151,7 @@ TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
   MainWindow& w = window();
   w.open_library_topology("web-shop-two-racks");
   w.show_page(Page::results);
-  w.results_page().start_simulation(2'000'000, "1y", 1);
+  start_runs(w.results_page(), 2'000'000);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().result_without_symmetry_averaging() != nullptr; }));
   const QString before = button(w.results_page(), "start")->text();
@@ -208,7 +209,7 @@ groups: {g: {policy: active_active, members: [a]}}
 services: {app: {from: users, through: [g]}}
 )"),
                                      {}, "one.yaml");
-  w.results_page().start_simulation(640, "1y", 1);
+  start_runs(w.results_page(), 640);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   w.results_page().solve_markov_chain();
@@ -398,7 +399,7 @@ TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
       "services: {s: {from: users, through: g}}\n"
       "faults: [{at: 100d, component: n, for: 10min}]\n",
       {}, "one.yaml");
-  w.results_page().start_simulation(1, "1y", 1);
+  start_runs(w.results_page(), 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "the confidence interval may be too narrow"));

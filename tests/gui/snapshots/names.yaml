@@ -24,6 +24,6 @@ crews: {ops: {size: 1}, night: {size: 2}}
 alerts: {late: {watches: [apps, shop], calls: ops}}
 work: {patches: {of: apps, when: {every: 30d}, takes: 15min}}
 faults:
-  - {at: 3d, component: main, for: 1h}
-  - {at: 5d, component: hall, for: 2h}
-  - {at: 7d, component: main, for: 3h}
+  - {when: {at: 3d}, of: main, for: 1h}
+  - {when: {at: 5d}, of: hall, for: 2h}
+  - {when: {at: 7d}, of: main, for: 3h}

@@ -4,4 +4,4 @@ components: {users: {kind: client}, n: {kind: node}}
 groups: {serving: {policy: active_active, members: n}}
 services: {shop: {from: users, through: serving}}
 objectives: {availability: 98.7 %}
-faults: [{at: 3d, component: n, for: 3h}]
+faults: [{when: {at: 3d}, of: n, for: 3h}]

@@ -11,7 +11,7 @@ groups:
   bills: {policy: primary_replica, members: bills-*, replication: {lag: 3s}, detection: heartbeat, takeover: 20s}
 services: {shop: {from: users, through: [entrance, books, bills], workload: {writes: 10/s}}}
 faults:
-  - at: 2min
-    component: door
+  - when: {at: 2min}
+    of: door
     for: 30s
 layout: {users: [8, 0], door: [124, 0], books-1: [240, 0], books-2: [240, 120], bills-1: [8, -112], bills-2: [8, 120]}

@@ -11,7 +11,7 @@ services: {shop: {from: users, through: tills}, help: {from: staff, through: des
 crews: {ops: {size: 1}}
 costs: {lifetime: 4y}
 faults:
-  - {at: 1h, component: desk, mode: crash}
-  - {at: 2h, component: till, mode: crash}
-  - {at: 20d, component: till, mode: slow, for: 1h}
+  - {when: {at: 1h}, of: desk, mode: crash}
+  - {when: {at: 2h}, of: till, mode: crash}
+  - {when: {at: 20d}, of: till, mode: slow, for: 1h}
 layout: {users: [0, 0], till: [200, 0], staff: [0, 150], desk: [200, 150]}

@@ -26,6 +26,6 @@ services: {shop: {from: users, through: together}}
 crews: {ops: {size: 1}}
 alerts: {down: {watches: together, calls: ops}}
 faults:
-    - {at: 3d, component: twin, for: 2h}
-    - {at: 5d, component: node-09a, for: 1h}
+    - {when: {at: 3d}, of: twin, for: 2h}
+    - {when: {at: 5d}, of: node-09a, for: 1h}
 layout: {users: [0, 0], node-08a: [130, 0], node-09a: [260, 0], node-10a: [390, 0], node-11a: [520, 0], spare: [130, 130], other: [260, 130], twin: [390, 130]}

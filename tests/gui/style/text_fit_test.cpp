@@ -8,6 +8,7 @@
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
+#include "tests/gui/run_settings.hpp"
 #include "tests/gui/screens.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/test_size.hpp"
@@ -153,7 +154,7 @@ TEST_F(Rendering, EveryMeasureHasADisplayLabel) {
 
 TEST_F(Rendering, ReportDiagramUsesTheSameColorsAsTheWindow) {
   window().open_library_topology("web-shop-in-use");
-  window().results_page().start_simulation(128, "1y", 1);
+  start_runs(window().results_page(), 128);
   wait_until_idle();
   const std::string svg = report::topology_svg(window().results_page().snapshot().report(),
                                                report::Language::english, 0);

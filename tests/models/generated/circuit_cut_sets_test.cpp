@@ -31,7 +31,7 @@ std::string find_difference(const Topology& topology) {
   return "";
 }
 
-TEST(CircuitCutSets, EqualThoseOfTheSearchInGeneratedTopologies) {
+TEST(CircuitCutSets, SLOW_EqualThoseOfTheSearchInGeneratedTopologies) {
   check_property(find_difference, quick_or_long(600U, 5000U));
 }
 

@@ -34,7 +34,7 @@ struct EventLog final : EventObserver {
 };
 
 /// The reference simulator finds each next event by linear scan, so it is slow but easy to verify.
-TEST(GeneratedTopologies, ProduceTheSameEventsAsInTheReferenceSimulator) {
+TEST(GeneratedTopologies, SLOW_ProduceTheSameEventsAsInTheReferenceSimulator) {
   check_property([](const Topology& topology) -> std::string {
     const auto system = compile(topology);
     EventLog actual;
@@ -140,7 +140,7 @@ std::string replace_matches(const std::string& text, const std::regex& pattern,
 }
 
 /// Rewriting hours as minutes, days as hours and years as months must not change any result.
-TEST(GeneratedTopologies, GiveTheSameResultsInOtherTimeUnits) {
+TEST(GeneratedTopologies, SLOW_GiveTheSameResultsInOtherTimeUnits) {
   const std::regex years("\\b([0-9]+)y\\b");
   const std::regex days("\\b([0-9]+)d\\b");
   const std::regex hours("\\b([0-9]+)h\\b");

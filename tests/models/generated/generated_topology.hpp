@@ -152,7 +152,6 @@ class GeneratedTopology {
         if (contains(set, p->key)) map->remove(other);
       }
     }
-    if (!p->replaced_by.empty()) map->remove(p->replaced_by);
     wanted_ = item;
     (*map)[p->key] = random_value(*p);
     // Some keys need a second one, and some exclude another.

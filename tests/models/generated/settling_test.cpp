@@ -81,7 +81,7 @@ std::string find_unsettled_reaction(const Topology& topology) {
   return SettlingChecker(*compile(topology)->model).find_violation();
 }
 
-TEST(Reactions, SettleInGeneratedTopologies) { check_property(find_unsettled_reaction); }
+TEST(Reactions, SLOW_SettleInGeneratedTopologies) { check_property(find_unsettled_reaction); }
 
 TEST(Reactions, SettleInGeneratedFailoversAndReplication) {
   for (std::uint64_t seed = 1; seed <= quick_or_long(60U, 1500U); ++seed) {

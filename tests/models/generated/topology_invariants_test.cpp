@@ -13,7 +13,7 @@
 namespace nines::test::topology_invariants_test {
 namespace {
 
-TEST(GeneratedTopologies, GiveTheSameResultsAfterAYamlRoundTrip) {
+TEST(GeneratedTopologies, SLOW_GiveTheSameResultsAfterAYamlRoundTrip) {
   check_property(
       [](const Topology& topology) -> std::string {
         const std::string fingerprint = result_fingerprint(topology);
@@ -100,7 +100,7 @@ bool has_hourly_false_alarms(const TopologyAlert& alert) {
 }
 
 /// Generated repairs take weeks at most. Skips topologies where `repair_starts` can delay one.
-TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
+TEST(GeneratedTopologies, SLOW_EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
   check_property([](const Topology& topology) -> std::string {
     for (const TopologyComponent& c : topology.components) {
       if (!c.repair_preconditions_by_mode.empty()) return "";

@@ -93,7 +93,7 @@ YamlValue expanded_document(const Topology& topology) {
 }
 
 /// These defaults are given in the meaning of their keys. Each is written wherever it is accepted.
-TEST(WrittenDefaults, ThatTheHelpNamesChangeNoFigure) {
+TEST(WrittenDefaults, SLOW_ThatTheHelpNamesChangeNoFigure) {
   const std::vector<std::pair<std::string, std::string>> defaults{
       {"groups.*.fence_timeout", "60s"},
 

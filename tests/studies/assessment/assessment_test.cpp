@@ -118,7 +118,7 @@ TEST_F(StudyCaveats, GiveTheTypicalFiguresAndStrictVerdictsFromTheStore) {
   EXPECT_TRUE(mentions(csv, "shown:availability,0") && mentions(csv, "assumed:instant_failover"));
 }
 
-TEST_F(StudyCaveats, WarnOfAnUnfinishedExport) {
+TEST_F(StudyCaveats, CLOCK_WarnOfAnUnfinishedExport) {
   run_study("runs: 1000000000\n", "--time-limit 1s");
   const CommandResult exported = run_nines_cli("study export --table " + store_);
   EXPECT_EQ(exported.exit_code, 0);

@@ -52,6 +52,16 @@ TEST(Cli, ColourIsOffWhenRedirectedUnlessForced) {
             std::string::npos);
 }
 
+TEST(Cli, CLOCK_CountsTheSecondsUntilTheFirstRunEnds) {
+  const fs::path flapping = write_temp_file(
+      "flapping.yaml",
+      "nines: 1\ncomponents: {a: {mttf: 0.01s, mttr: 0.01s}}\nservices: {s: {through: a}}\n");
+  const std::string command =
+      fmt::format("NINES_PROGRESS=always timeout -k 5 3 {} run {} 2>&1 | grep -q 'simulating: 1 s'",
+                  nines_executable_path(), flapping.string());
+  EXPECT_EQ(std::system(command.c_str()), 0);
+}
+
 TEST(Cli, WritesMachineReadableCsv) {
   const CommandResult r = run_nines_cli("run one-server --runs 200 --csv");
   EXPECT_EQ(r.exit_code, 0) << r.stderr_text;
@@ -84,11 +94,12 @@ TEST(Cli, FailuresOnlyModeOmitsReleasesSurgesAndHumanError) {
     EXPECT_GT(shares[category], 0.0) << category;
   }
   EXPECT_GT(shares["releases"], 0.5);
-  EXPECT_EQ(simulate_shop("web-shop-in-use --untouched")["unavailability"],
+  EXPECT_EQ(simulate_shop("web-shop-in-use --failures-only")["unavailability"],
             simulate_shop("web-shop")["unavailability"]);
 }
 
-/// `--untouched` (failures only) must accept groups, crews and alerts that only maintenance uses.
+/// `--failures-only` (failures only) must accept groups, crews and alerts that only maintenance
+/// uses.
 TEST(Cli, FailuresOnlyModeDropsGroupsAndCrewsUsedOnlyByMaintenance) {
   const std::string text =
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
@@ -114,13 +125,14 @@ TEST(Cli, FailuresOnlyModeDropsGroupsAndCrewsUsedOnlyByMaintenance) {
     EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
     return nlohmann::json::parse(result.stdout_text)["services"];
   };
-  EXPECT_EQ(simulate_services(path.string() + " --untouched"),
+  EXPECT_EQ(simulate_services(path.string() + " --failures-only"),
             simulate_services(failures_only_path.string()));
-  const auto report = path.parent_path() / "touched.html";
-  EXPECT_EQ(run_nines_cli("run " + path.string() +
-                          " --untouched --runs 64 --quiet --no-figures --report " + report.string())
-                .exit_code,
-            0);
+  const auto report = fs::path(path).replace_extension(".html");
+  EXPECT_EQ(
+      run_nines_cli("run " + path.string() +
+                    " --failures-only --runs 64 --quiet --no-figures --report " + report.string())
+          .exit_code,
+      0);
 }
 
 /// A leading zero does not mean octal: 010 is ten.
@@ -148,7 +160,7 @@ TEST(Cli, CheckExitsWithOneWhenAnObjectiveIsMissed) {
   EXPECT_EQ(run_nines_cli("run " + path.string() + " --runs 200 --check").exit_code, 1);
 }
 
-TEST(Cli, StopsAtTheTimeLimit) {
+TEST(Cli, CLOCK_StopsAtTheTimeLimit) {
   const CommandResult limited = run_nines_cli("run web-shop --time-limit 300ms --json");
   EXPECT_EQ(limited.exit_code, 0);
   const auto json = nlohmann::json::parse(limited.stdout_text);
@@ -288,7 +300,7 @@ TEST(Cli, JsonResultsMatchTheirSchemas) {
 }
 
 /// The JSON schema and the loader must both reject malformed files and both accept valid ones.
-TEST(Cli, SchemaAndLoaderAgreeOnValidFiles) {
+TEST(Cli, SLOW_SchemaAndLoaderAgreeOnValidFiles) {
   const std::string script = source_path("tests/topologies/schema_check.py");
   const int status = std::system(("python3 " + script + " " + source_path("")).c_str());
   EXPECT_EQ(WEXITSTATUS(status), 0);
@@ -332,12 +344,10 @@ TEST(Cli, RefusesToOverwriteInputFiles) {
       run_nines_cli("study run " + path_of("s.yaml") + " --store " + path_of("s.db") + " --quiet")
           .exit_code,
       0);
-  fs::copy_file(path_of("s.db"), path_of("other.db"));
   const std::string original_store = file_contents(path_of("s.db"));
   const std::string original_topology = file_contents(path_of("one.yaml"));
   for (const std::string& arguments :
        {"study export " + path_of("s.db") + " --csv -o " + path_of("s.db"),
-        "study export " + path_of("s.db") + " --csv -o " + path_of("other.db"),
         "study report " + path_of("s.db") + " --no-figures -o " + path_of("s.db"),
         "run " + path_of("one.yaml") + " --runs 64 --no-figures --report " + path_of("one.yaml")}) {
     const CommandResult r = run_nines_cli(arguments);
@@ -345,7 +355,6 @@ TEST(Cli, RefusesToOverwriteInputFiles) {
     EXPECT_NE(r.stderr_text.find("write to another file"), std::string::npos) << r.stderr_text;
   }
   EXPECT_EQ(file_contents(path_of("s.db")), original_store);
-  EXPECT_EQ(file_contents(path_of("other.db")), original_store);
   EXPECT_EQ(file_contents(path_of("one.yaml")), original_topology);
   EXPECT_EQ(run_nines_cli("study report " + path_of("s.db") + " --no-figures --quiet -o " +
                           path_of("s.html"))
@@ -363,7 +372,7 @@ TEST(Cli, RefusesToOverwriteInputFiles) {
   std::ofstream(path_of("older.csv")) << "older";
   const int size_limited_status = std::system(
       ("sh -c 'trap \"\" XFSZ; ulimit -f 1; exec " + nines_executable_path() + " study export " +
-       path_of("s.db") + " -o " + path_of("older.csv") + "' 2>/dev/null")
+       path_of("s.db") + " --force -o " + path_of("older.csv") + "' 2>/dev/null")
           .c_str());
   EXPECT_EQ(WEXITSTATUS(size_limited_status), 4);
   EXPECT_EQ(file_contents(path_of("older.csv")), "older");

@@ -50,9 +50,9 @@ TEST(Init, SuggestsTheClosestExample) {
 
 TEST(OldFlags, GiveTheSameResultWithoutAWarning) {
   for (const auto& [old_form, standard] :
-       {std::pair("run patched-in-turn --runs 64 --untouched --plain",
+       {std::pair("run patched-in-turn --runs 64 --failures-only --no-rare-events",
                   "run patched-in-turn --runs 64 --failures-only --no-rare-events"),
-        {"solve web-shop --memoryless --most-states=100000",
+        {"solve web-shop --memoryless --max-states=100000",
          "solve web-shop --memoryless --max-states 100000"}}) {
     const CommandResult result = run_nines_cli(std::string(old_form) + " --csv");
     EXPECT_EQ(result.exit_code, 0) << result.stderr_text;

@@ -52,7 +52,7 @@ fs::path write_topology_with_slow_cut_sets() {
                              "services: {s: {from: users, through: [g, d]}}\n");
 }
 
-TEST(Interruption, SpofReportsSinglePointsOfFailureFoundSoFar) {
+TEST(Interruption, CLOCK_SpofReportsSinglePointsOfFailureFoundSoFar) {
   const std::string spof = "spof " + write_topology_with_slow_cut_sets().string() + " --order 6";
   const Json json = json_after_interrupt(spof, 2.0);
   EXPECT_EQ(json.at("stopped_by"), "interrupt");
@@ -63,7 +63,7 @@ TEST(Interruption, SpofReportsSinglePointsOfFailureFoundSoFar) {
 
 /// Every command must exit within 1 s, plus 0.5 s for a busy machine. Two signals in quick
 /// succession count as one, because timeout(1) signals a process and then its group.
-TEST(Interruption, CommandsExitPromptly) {
+TEST(Interruption, CLOCK_CommandsExitPromptly) {
   std::string many_modes_yaml =
       "nines: 1\ncrews: {one: {size: 1}}\ncomponents:\n  users: {kind: client}\n"
       "  n-[1..9]: {kind: node, failures: {";
@@ -76,7 +76,7 @@ TEST(Interruption, CommandsExitPromptly) {
   const fs::path out = write_temp_file("soon.json", "");
   for (const std::string& command :
        {"spof " + write_topology_with_slow_cut_sets().string() + " --order 6",
-        "solve --lump never --most-states 100000000 " +
+        "solve --lump never --max-states 100000000 " +
             write_temp_file("many.yaml", many_modes_yaml).string(),
         std::string("run web-shop --runs 3000000000 --json")}) {
     for (const auto& [signal, expected_code] :
@@ -96,7 +96,7 @@ TEST(Interruption, CommandsExitPromptly) {
 }
 
 /// With 13,700 Markov states, the steady state is quick but 1000 transient solutions take a minute.
-TEST(Interruption, SolveKeepsTheSteadyStateResult) {
+TEST(Interruption, CLOCK_SolveKeepsTheSteadyStateResult) {
   const fs::path file = write_temp_file(
       "crew.yaml",
       "nines: 1\ncrews: {one: {size: 1}}\ncomponents:\n  users: {kind: client}\n  n-[1..7]: {kind: "
@@ -117,7 +117,7 @@ TEST(Interruption, SolveKeepsTheSteadyStateResult) {
   fs::remove(file);
 }
 
-TEST(Interruption, CompareReportsTheFinishedRuns) {
+TEST(Interruption, CLOCK_CompareReportsTheFinishedRuns) {
   const std::string compare = "compare active-standby active-active --runs 3000000000";
   const Json json = json_after_interrupt(compare, 3.0);
   EXPECT_EQ(json.at("stopped_by"), "interrupt");

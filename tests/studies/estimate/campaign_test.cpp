@@ -45,7 +45,7 @@ TEST(PublicApi, MatchesADirectCampaign) {
 /// Covers an ordinary design, and one with ten nines in which plain runs see no outage.
 TEST(PublicApi, AsNeededSamplingMatchesTheCliCsvOutput) {
   for (const std::string name : {"etcd-three", "three-of-everything"}) {
-    const Results results = Simulation(name).run_as_needed();
+    const Results results = Simulation(name).run();
     const std::string rows = run_nines_cli("run " + name + " --csv --quiet").stdout_text;
     std::size_t count = 0;
     for (const auto& [subject, metrics] : results.figures) {

@@ -131,7 +131,7 @@ TEST_F(PlanCommand, CostDifferenceIsExactAndMatchesThePrintedCosts) {
 }
 
 /// The costs of the two designs are so close that the plan would run for hours.
-TEST_F(PlanCommand, ReportsTheBestDesignSoFarAtTheTimeLimit) {
+TEST_F(PlanCommand, CLOCK_ReportsTheBestDesignSoFarAtTheTimeLimit) {
   std::ofstream(folder / "base.yaml") << "nines: 1\n" << rack_yaml("250.457");
   std::ofstream(study_path) << "nines-study: 1\ntopology: base.yaml\n"
                                "plan: {runs_at_most: 1000000000, cost_tolerance: 0.001 EUR/y}\n"

@@ -172,7 +172,7 @@ TEST(Plan, IncludesDowntimeCostsInTheChoice) {
 
 /// Designs that are identical, or whose costs differ by less than the tolerance, are all
 /// acceptable. The plan must not waste runs on separating them.
-TEST(Plan, DoesNotSpendRunsOnEquallyGoodDesigns) {
+TEST(Plan, SLOW_DoesNotSpendRunsOnEquallyGoodDesigns) {
   const std::string equal_designs =
       "factors: {x: {choices: {a: {}, b: {title: another}, c: {types.server.cost.buy: 999.9 "
       "USD}}}}\n"

@@ -89,7 +89,7 @@ objectives: {availability: 99.9 %}
 costs: {lifetime: 5y}
 )";
 
-TEST(Purchase, GeneratorAndBackupLinkCostsMatchTheClosedForm) {
+TEST(Purchase, SLOW_GeneratorAndBackupLinkCostsMatchTheClosedForm) {
   const std::string factors =
       "factors:\n  generator: {choices: {none: {components.diesel: none}, diesel: {}}}\n"
       "  second line: {choices: {none: {components.radio: none}, radio: {}}}\n";
@@ -122,7 +122,7 @@ TEST(Purchase, SingleDesignReportNamesTheBestImprovements) {
   EXPECT_TRUE(has_text(text, "cable cut|"));  // the incidents leave room for one improvement only
 }
 
-TEST(Purchase, IsTheSameOnAnyNumberOfThreads) {
+TEST(Purchase, SLOW_IsTheSameOnAnyNumberOfThreads) {
   const std::string study_yaml = kSecondFeedFactor + "plan: {runs_at_most: 1280}\n";
   EXPECT_EQ(report_as_text(analyse(study_yaml, rack_yaml("900"), 1)),
             report_as_text(analyse(study_yaml, rack_yaml("900"), 3)));
@@ -239,7 +239,7 @@ std::string cluster_yaml(const std::string& cost_keys, const std::string& failur
          "costs: {lifetime: 3y}\n";
 }
 
-TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
+TEST(Purchase, SLOW_YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   const PurchaseAnalysis purchase =
       analyse("factors: {hosts: {count: \"host-[1..9]\", values: [6, 7, 8]}}\n" + kFewRuns,
               cluster_yaml(", owned: 4", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""));
@@ -289,7 +289,7 @@ TEST(Purchase, PaysForScaledHostsWhenTheyAreFirstNeeded) {
 }
 
 /// The load is 41, 52 and 66 guests at the end of the first, second and third year.
-TEST(Purchase, StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
+TEST(Purchase, SLOW_StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
   const PurchaseAnalysis purchase = analyse(
       R"(factors:
   bought:
@@ -363,7 +363,7 @@ TEST(Purchase, AlreadyOwnedHostCountSurvivesAYamlRoundTrip) {
   EXPECT_NEAR(reloaded.topology->system().costs.capital_cost_per_s * 3 * kYear_s, 5000, 1e-6);
 }
 
-TEST(Purchase, PricesContractsSparesAndFailedRequests) {
+TEST(Purchase, SLOW_PricesContractsSparesAndFailedRequests) {
   const PurchaseAnalysis purchase = analyse(R"(factors:
   support:
     choices:
@@ -397,7 +397,7 @@ costs: {lifetime: 4y}
   EXPECT_TRUE(has_text(report_as_text(purchase), "from downtime and failed requests"));
 }
 
-TEST(Purchase, ServerCountAndSiteCostsMatchTheBinomialSum) {
+TEST(Purchase, SLOW_ServerCountAndSiteCostsMatchTheBinomialSum) {
   const PurchaseAnalysis purchase = analyse(R"(factors:
   servers: {count: "web-[1..3]", values: [3, 4, 5]}
   site:
@@ -466,7 +466,7 @@ costs: {lifetime: 4y}
               4 * 0.5 * 7 / 4);
 }
 
-TEST(Purchase, RaidDataLossRateMatchesTheBirthDeathChain) {
+TEST(Purchase, SLOW_RaidDataLossRateMatchesTheBirthDeathChain) {
   const PurchaseAnalysis purchase =
       analyse(R"(factors: {level: {path: groups.array.level, values: [5, 6]}}
 objectives: {data_losses_per_year: 0.2}
@@ -502,7 +502,7 @@ TEST(Purchase, FactorLevelCanAddANewComponent) {
   EXPECT_NEAR(purchase.designs[1].costs.upfront - purchase.designs[0].costs.upfront, 100, 1e-6);
 }
 
-TEST(Purchase, ReportNamesAlternativesByTheFactorsThatDiffer) {
+TEST(Purchase, SLOW_ReportNamesAlternativesByTheFactorsThatDiffer) {
   const std::string without_growth =
       std::regex_replace(cluster_yaml("", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""),
                          std::regex("growth: 2 %, "), "");

@@ -68,7 +68,7 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
   return differences;
 }
 
-TEST(RareEventSampling, MatchesPlainRunsForEveryMechanism) {
+TEST(RareEventSampling, SLOW_MatchesPlainRunsForEveryMechanism) {
   const std::vector<std::string> texts = regression_topology_yamls();
   const std::atomic<bool> not_cancelled{false};
   int compared = 0;

@@ -87,7 +87,7 @@ std::set<std::string> find_undeclared_sources(const Model& model) {
   return check.problems;
 }
 
-TEST(RandomSources, AreDeclaredByEveryMechanism) {
+TEST(RandomSources, SLOW_AreDeclaredByEveryMechanism) {
   std::vector<std::string> texts = regression_topology_yamls();
   for (const std::string& name : library_topology_names())
     texts.push_back("# " + name + "\n" + file_contents(library_topology_path(name)));

@@ -375,7 +375,7 @@ TEST(RareEventSampling, WarnsOfACutSetMissingFromThePlanWhichSearchFinds) {
   }
 }
 
-TEST(RareEventSampling, IsTheSameOnAnyNumberOfThreads) {
+TEST(RareEventSampling, SLOW_IsTheSameOnAnyNumberOfThreads) {
   for (const char* name : {"web-shop", "raid-6"}) {
     const auto summary_bytes = [&](unsigned threads) {
       Campaign campaign;

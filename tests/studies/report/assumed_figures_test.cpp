@@ -79,7 +79,7 @@ TEST(AssumedFigures, HoldInTheLibrary) {
   EXPECT_GT(lines, 0);
 }
 
-TEST(AssumedFigures, HoldInGeneratedTopologies) {
+TEST(AssumedFigures, SLOW_HoldInGeneratedTopologies) {
   const std::vector<Policy>& policies = all_policies();
   int lines = 0;
   for (std::uint64_t seed = 0; seed < quick_or_long(4U, 100U); ++seed) {

@@ -64,7 +64,7 @@ class DataCheck : public ConfigCommandTest {
   }
 };
 
-TEST_F(DataCheck, ALostVolumeLosesEveryWrite) {
+TEST_F(DataCheck, SLOW_ALostVolumeLosesEveryWrite) {
   const std::string output = check(web() + Store().yaml(), web() + Store{.claims = ""}.yaml(), 1);
   EXPECT_TRUE(std::regex_search(output, std::regex("after .* 3\\d\\d,\\d\\d\\d,\\d\\d\\d( !)?\n")))
       << output;
@@ -73,7 +73,7 @@ TEST_F(DataCheck, ALostVolumeLosesEveryWrite) {
   check(web() + Store().yaml(), web() + cache.yaml(), 0);
 }
 
-TEST_F(DataCheck, ANewSinglePointOfFailureNeedsADecision) {
+TEST_F(DataCheck, SLOW_ANewSinglePointOfFailureNeedsADecision) {
   const std::string before = web(3) + Store().yaml();
   const std::string after = web(1) + Store().yaml();
   EXPECT_TRUE(has_text(check(before, after, 0, "--check 100%"),
@@ -84,7 +84,7 @@ TEST_F(DataCheck, ANewSinglePointOfFailureNeedsADecision) {
         "--check 100% --strict");
 }
 
-TEST_F(DataCheck, ReplicationSettingsAreRead) {
+TEST_F(DataCheck, SLOW_ReplicationSettingsAreRead) {
   const auto patroni = [](const char* mode) {
     return web() + Store{"spilo-17", 3,
                          fmt::format("{{name: SPILO_CONFIGURATION, value: "
@@ -104,7 +104,7 @@ TEST_F(DataCheck, ReplicationSettingsAreRead) {
   EXPECT_TRUE(has_text(check(kafka(3), kafka(1), 1), "`db` becomes a single point of failure"));
 }
 
-TEST_F(DataCheck, AnOperatorsClusterIsSimulatedAndKeepsItsBackups) {
+TEST_F(DataCheck, SLOW_AnOperatorsClusterIsSimulatedAndKeepsItsBackups) {
   const std::string caller =
       web(2, "{name: URI, valueFrom: {secretKeyRef: {name: pg-app, key: uri}}}");
   const auto cluster = [&](const char* spec) {
@@ -118,7 +118,7 @@ TEST_F(DataCheck, AnOperatorsClusterIsSimulatedAndKeepsItsBackups) {
                "`pg` loses its backups"));
 }
 
-TEST_F(DataCheck, WhatIsNotSimulatedIsNotPassed) {
+TEST_F(DataCheck, SLOW_WhatIsNotSimulatedIsNotPassed) {
   const auto search = [](int count) {
     return web(2, "") + resource("elasticsearch.k8s.elastic.co/v1", "Elasticsearch", "logs",
                                  fmt::format("nodeSets: [{{count: {}}}, {{count: 5}}]", count));
@@ -177,7 +177,7 @@ TEST_F(DataCheck, HarmlessChangesPass) {
         0);
 }
 
-TEST_F(DataCheck, APlanMustNotReplaceADatabaseOrDropItsBackupsOrItsFailover) {
+TEST_F(DataCheck, SLOW_APlanMustNotReplaceADatabaseOrDropItsBackupsOrItsFailover) {
   using terraform_test::TestPlan;
   TestPlan before;
   before.add("aws_db_instance.main", R"({"multi_az": true, "backup_retention_period": 7})")
@@ -224,7 +224,7 @@ TEST_F(DataCheck, AnnotationsCorrectTheImport) {
       has_text(output_of("nines import app.yaml", 3), "app.yaml:4: error: 'nines/store' must be"));
 }
 
-TEST_F(DataCheck, AReviewPricesAVolumeSynchronousReplicationAndABackup) {
+TEST_F(DataCheck, SLOW_AReviewPricesAVolumeSynchronousReplicationAndABackup) {
   write("app.yaml", web() + Store{.claims = ""}.yaml());
   EXPECT_TRUE(has_text(output_of("nines review app.yaml --markdown"),
                        "With a persistent volume, 0 writes"));

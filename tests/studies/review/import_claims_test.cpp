@@ -47,7 +47,7 @@ class ImportClaims : public ConfigCommandTest {
   }
 };
 
-TEST_F(ImportClaims, GainingAVolumePassesAndHidesNothingElse) {
+TEST_F(ImportClaims, SLOW_GainingAVolumePassesAndHidesNothingElse) {
   const std::string before =
       caller_of_db() + pods("db", 1, "image: postgres", "", "Deployment") + service("db");
   const std::string store = pods("db", 1, "image: postgres") + service("db");
@@ -57,7 +57,7 @@ TEST_F(ImportClaims, GainingAVolumePassesAndHidesNothingElse) {
   EXPECT_TRUE(has_text(check(before, caller_of_db(1) + store, 1), "`--accept downtime:web`"));
 }
 
-TEST_F(ImportClaims, EveryReasonToFailHasANameThatIsAccepted) {
+TEST_F(ImportClaims, SLOW_EveryReasonToFailHasANameThatIsAccepted) {
   const std::string without_cart =
       workload("web", 2) + service("web", "LoadBalancer") + workload("cart", 2) + service("cart");
   const std::string other_entry = workload("api", 2) + service("api", "LoadBalancer");
@@ -89,7 +89,7 @@ TEST_F(ImportClaims, AnAnnotationAcceptsARegression) {
   EXPECT_TRUE(has_text(check(shop(), after, 0), "accepted: `after` is worse"));
 }
 
-TEST_F(ImportClaims, SecondsAYearAreARegressionOnlyBesideAnObjective) {
+TEST_F(ImportClaims, SLOW_SecondsAYearAreARegressionOnlyBesideAnObjective) {
   const auto web = [](int replicas) {
     return workload("web", replicas) + service("web", "LoadBalancer");
   };
@@ -230,15 +230,14 @@ TEST_F(ImportClaims, OptionalWinsOverDependsOn) {
   EXPECT_TRUE(has_text(answer("import", text), "0 dependencies"));
 }
 
-TEST_F(ImportClaims, BothTypeNamesOfAnRdsInstanceChangeIt) {
+TEST_F(ImportClaims, AnRdsInstanceHasATypeOfItsOwn) {
   write("plan.json", plan("", database_state(false)));
   const auto figures = [&](const std::string& option) {
     return shell("nines run plan.json --runs 640 --csv " + option).stdout_text;
   };
-  const std::string slower = figures("--set types.host.failures.outage.mttr=9h");
+  const std::string slower = figures("--set types.rds-instance.failures.outage.mttr=9h");
   EXPECT_NE(slower, "");
   EXPECT_NE(slower, figures(""));
-  EXPECT_EQ(slower, figures("--set types.rds-instance.failures.outage.mttr=9h"));
 }
 
 }  // namespace

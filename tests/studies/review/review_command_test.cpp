@@ -74,7 +74,7 @@ TEST(ReviewCommand, AdvisesNothingForARedundantTopology) {
       << review.stdout_text;
 }
 
-TEST(ReviewCommand, PrintsWhatIsKnownAtTheTimeLimit) {
+TEST(ReviewCommand, CLOCK_PrintsWhatIsKnownAtTheTimeLimit) {
   const TempDir folder;
   std::ofstream(folder / "web.yaml") << kDeploymentWithoutProbes;
   // At this confidence level, the precision is far out of reach.

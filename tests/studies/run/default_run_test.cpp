@@ -24,7 +24,7 @@ services: {s: {from: users, through: g}}
 }
 
 /// The spare, too small for a surge, takes over only if main-2 fails soon after it has woken.
-TEST(DefaultRun, ForcesAStandbyThatWasDormantAtTheFirstFailure) {
+TEST(DefaultRun, SLOW_ForcesAStandbyThatWasDormantAtTheFirstFailure) {
   const std::string yaml = R"(components:
   main-[1..2]: {kind: node, failures: {wear: {mttf: 7y, mttr: 2h}}}
   spare: {kind: node, capacity: 130/s, failures: {wear: {mttf: 8y, mttr: 19h}}}
@@ -162,7 +162,7 @@ maintenance:
 }
 
 /// The crew never catches up, so some excursions last for centuries.
-TEST(DefaultRun, FallsBackOnPlainRunsIfExcursionsDoNotEnd) {
+TEST(DefaultRun, SLOW_FallsBackOnPlainRunsIfExcursionsDoNotEnd) {
   const CommandResult result = run_on_topology("run --steady-state", R"(components:
   users: {kind: client}
   a-[1..4]:

@@ -58,14 +58,14 @@ std::vector<ServiceEstimates> expect_downtimes_s(const std::string& yaml,
 }
 
 // The exact values are binomial sums, averaged over a first year.
-TEST(LargePool, IsDownOnceAnySevenOfTwoHundredAre) {
+TEST(LargePool, SLOW_IsDownOnceAnySevenOfTwoHundredAre) {
   expect_downtimes_s(pool_yaml("'s-[1..200]': {kind: node, failures: {crash: {mttf: 30d, mttr: "
                                "5min}, hardware: {mttf: 3y, mttr: 3d}}}",
                                ", min_healthy: 194"),
                      {66.0});
 }
 
-TEST(LargePool, IsDownOnceAZoneAndSixOtherServersAre) {
+TEST(LargePool, SLOW_IsDownOnceAZoneAndSixOtherServersAre) {
   expect_downtimes_s(
       pool_yaml(
           "'s-[1..90]': {kind: node, domain: {spread: z-*}, failures: {f: {mttf: 1y, mttr: 5d}}}",
@@ -73,7 +73,7 @@ TEST(LargePool, IsDownOnceAZoneAndSixOtherServersAre) {
       {0.3906});
 }
 
-TEST(LargePool, NeedsSixQuickRepairsToOverlapDuringASlowOne) {
+TEST(LargePool, SLOW_NeedsSixQuickRepairsToOverlapDuringASlowOne) {
   expect_downtimes_s(pool_yaml("s-odd: {kind: node, failures: {f: {mttf: 1000h, mttr: 200h}}}, "
                                "'s-[1..350]': {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}",
                                ", min_healthy: 345"),

@@ -31,7 +31,8 @@ TEST(Stopping, CancelledBlockKeepsItsFinishedRuns) {
   const WarmUp no_warm_up = check_campaign_and_find_warm_up(*system, campaign);
   std::atomic<bool> cancelled = false;
   std::thread canceller([&] {
-    std::this_thread::sleep_for(std::chrono::milliseconds(250));
+    for (const std::clock_t start = std::clock(); std::clock() - start < CLOCKS_PER_SEC / 4;)
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
     cancelled = true;
   });
   const SimulatedBlock partial =
@@ -49,7 +50,7 @@ TEST(Stopping, CancelledBlockKeepsItsFinishedRuns) {
 }
 
 /// The search for the end of the warm-up period must respect the time limit.
-TEST(Stopping, TimeLimitAppliesToWarmUpDetection) {
+TEST(Stopping, CLOCK_TimeLimitAppliesToWarmUpDetection) {
   const auto system =
       compile(*load_topology_file(library_topology_path("weekly-releases")).topology,
               DistributionForm::memoryless);

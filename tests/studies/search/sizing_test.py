@@ -111,6 +111,10 @@ class Rules(InFolder):
                              exit_code=3)
         self.assertIn("the same currency", refused.stderr)
 
+    def test_a_demand_beyond_the_search_is_told_the_limit(self):
+        name = self.starter("storage-cluster", ("150TB", "60PB"))
+        self.assertIn("up to 4,000 hosts and disks", self.nines("plan", name, exit_code=3).stderr)
+
     def test_a_lone_server_is_not_cloned_onto_its_disks(self):
         plan = self.plan(self.write(LONE_SERVER))
         self.assertEqual(self.order(plan), {"server": 1, "disk": 4})

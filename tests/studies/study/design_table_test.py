@@ -6,6 +6,7 @@ import io
 import json
 import os
 import pathlib
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -64,6 +65,77 @@ class DesignTable(unittest.TestCase):
             self.assertAlmostEqual(downtime(design)["low"] / exact(*inputs), 1)
         self.assertAlmostEqual(designs[1]["differences"][0]["value"], 1 / 27 - exact(1.5, 2))
         self.assertIn("exact steady state", self.done.stdout)
+
+    def test_a_header_may_carry_the_unit(self):
+        path = "types.server.failures.crash.mttr"
+        factor = f"factors: {{repair: {{path: {path}}}}}\n"
+        for header, cell, factors in [(f"{path} (h)", 2, ""), (f"{path} [hours]", 2, ""),
+                                      (f"{path}(min)", 120, ""), (f"{path} (SI)", 7200, ""),
+                                      (f"{path} (d)", "2h", ""), ("Repair (h)", 2, factor)]:
+            designs = self.run_table(f"id,{header}\na,{cell}\n", factors=factors)
+            self.assertAlmostEqual(downtime(designs[0])["value"] / exact(2, 2), 1, msg=header)
+        rate = self.run_table("id,types.server.failures.crash.repair_rate (1/h)\na,0.5\n",
+                              factors="")
+        self.assertAlmostEqual(downtime(rate[0])["value"] / exact(2, 2), 1)
+        for table, message in [("repair time (d),servers\n1,2\n", "its factor has the unit h"),
+                               ("repair time (GB),servers\n1,2\n", "'GB' is not a unit of"),
+                               ("repair time,servers (k)\n1,2\n", "'k' is not a unit of")]:
+            self.assertIsNone(self.run_table(table))
+            self.assertIn(message, self.done.stderr)
+
+    def test_plain_numbers_far_from_the_topology_are_refused(self):
+        pathlib.Path("t.yaml").write_text(TOPOLOGY.replace("components:", """\
+  base: {part: server-x86}
+  rack-server: {like: base}
+components:
+  db: {type: rack-server}
+  dns: {availability: 99.9 %, mttr: 1h}""").replace("through: web", "through: [dns, web, db]"))
+        for path, cells, unit in [("types.server.failures.crash.mttf", "73 365", "d"),
+                                  ("types.server.failures.crash.mttr", "480 240", "min"),
+                                  ("web-1.mttr", "8 4", "h"),
+                                  ("types.base.failures.hardware.mttr", "48 24", "h"),
+                                  ("types.base.failures.hardware.mttf", "4 2y", "y"),
+                                  ("dns.availability", "99.9 99", "%")]:
+            self.assertIsNone(self.run_table(f"id,{path}\n" + "".join(
+                f"a,{cell}\n" for cell in cells.split()), factors=""), path)
+            self.assertEqual(self.done.returncode, 3)
+            self.assertIn(f"'{path} ({unit})'", self.done.stderr)
+            self.assertEqual(nines("validate", "s.yaml").returncode, 3)
+
+    def test_plain_numbers_near_the_topology_are_in_si_units(self):
+        designs = self.run_table("types.server.failures.crash.mttr\n60\n7200\n9000\n", factors="")
+        self.assertAlmostEqual(downtime(designs[1])["value"] / exact(2, 2), 1)
+
+    def test_cells_get_the_warnings_of_a_topology(self):
+        for column, cell, warning in [
+                ("types.server.cost.buy", "3.000 USD", '"3.000 USD" is read as 3, not 3000'),
+                ("types.server.cost.buy (USD)", "3.000", "is read as 3, not 3000"),
+                ("types.server.failures.crash.afr", "99.9 %", "chance of a failure within")]:
+            self.run_table(f"id,{column}\nquote,{cell}\n", factors="")
+            self.assertRegex(self.done.stderr, "d.csv:2:.*warning: .*" + warning)
+
+    def test_ranks_with_different_commands_are_refused(self):
+        self.run_table(CLEAN)
+        for folder in "ab":
+            os.mkdir(folder)
+            for name in ("s.yaml", "t.yaml", "d.csv"):
+                shutil.copy(name, folder)
+        run = [PROGRAM, "study", "run", "s.yaml"]
+        for first, second in [([*run, "--store", "a/s.db"], [*run, "--store", "b/s.db"]),
+                              (["-wdir", "a", *run], ["-wdir", "b", *run])]:
+            done = subprocess.run(["mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "1",
+                                   *first, ":", "-n", "1", *second],
+                                  capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 2, done.stderr)
+            self.assertIn("rank 1 has other arguments or files", done.stderr)
+            self.assertEqual(list(pathlib.Path().glob("*/s.db")), [])
+
+    def test_a_launcher_of_another_mpi_is_named_as_the_cause(self):
+        self.run_table(CLEAN)
+        done = subprocess.run([PROGRAM, "study", "run", "s.yaml"], capture_output=True, text=True,
+                              env={**os.environ, "PMI_SIZE": "2"}, check=False)
+        self.assertEqual(done.returncode, 4)
+        self.assertIn("the launcher started 2 ranks, but the MPI library sees 1", done.stderr)
 
     def test_a_design_that_is_no_markov_chain_is_invalid_unless_made_memoryless(self):
         table = "types.server.failures.crash.time_to_repair\nuniform(1h 3h)\nexponential(mean=2h)\n"

@@ -193,7 +193,7 @@ INSTANTIATE_TEST_SUITE_P(Files, StudyDeterminism,
                            return test.param.substr(0, test.param.find('.'));
                          });
 
-TEST(Study, LosesNothingWhenKilledAtRandomTimes) {
+TEST(Study, SLOW_LosesNothingWhenKilledAtRandomTimes) {
   const int kMinKills = quick_or_long(25, 60);
   // Kills should land before, during and after writes on a machine of any speed. The delay
   // therefore grows after an attempt that wrote nothing, and shrinks after one that wrote.
@@ -278,7 +278,7 @@ bool run_and_kill_rank(const std::string& store, int rank) {
   return false;
 }
 
-TEST(Study, ResumesAfterAnMpiRankIsKilled) {
+TEST(Study, SLOW_ResumesAfterAnMpiRankIsKilled) {
   if (!is_installed("mpirun")) GTEST_SKIP() << "there is no mpirun";
   for (const int rank : {0, 1, 2}) {
     SCOPED_TRACE(rank);

@@ -45,25 +45,35 @@ Lines run_sql(const std::string& store, const std::string& sql) {
   return rows;
 }
 
-/// Returns the content of every block, archived or not.
-std::set<std::string> read_blocks(const std::string& store) {
-  const bool has_archives = run_sql(store, "PRAGMA user_version") == Lines{"4"};
-  const Lines rows =
-      run_sql(store, std::string("SELECT hex(summary) FROM block") +
-                         (has_archives ? " UNION SELECT hex(summary) FROM archived_block" : ""));
-  return {rows.begin(), rows.end()};
+/// Returns the content of every block, archived or not, in today's format.
+std::set<std::string> read_blocks(const std::string& path) {
+  const Store store = Store::open(path, Store::Access::read);
+  std::vector<std::uint32_t> numbers = store.archive_numbers();
+  numbers.push_back(0);
+  std::set<std::string> blocks;
+  for (const std::uint32_t number : numbers) {
+    const Store archive = store.open_archive(number);
+    for (const StoredDesignMetadata& design : archive.designs()) {
+      archive.for_each_block(design.index, [&](const SerializedBlockResult& block) {
+        blocks.insert(block.serialized_summary);
+      });
+    }
+  }
+  return blocks;
 }
 
 bool has_text(const std::string& text, const std::string& substring) {
   return text.find(substring) != std::string::npos;
 }
 
-/// Groups the rows of a CSV export by factor level. Drops the design number and difference rows.
+/// Groups the rows of a CSV export by factor level. Drops the design number, the version of an
+/// old release, and difference rows.
 std::map<std::string, Lines> csv_rows_by_factor_level(const std::string& csv) {
   std::map<std::string, Lines> rows;
   std::istringstream lines(csv.substr(csv.find('\n') + 1));
   for (std::string line; std::getline(lines, line);) {
     line.erase(0, line.find(',') + 1);
+    line.erase(std::min(line.find(",0.1.0"), line.find('\r')));
     if (!has_text(line, "difference:")) rows[line.substr(0, line.find(','))].push_back(line);
   }
   return rows;
@@ -246,24 +256,14 @@ TEST_F(StudyResume, PlanDoesNotUseBlocksOfAnotherSimulatorVersion) {
   EXPECT_TRUE(std::ranges::includes(read_blocks(store_path_), before));
 }
 
-TEST_F(StudyResume, FinishedStoresOfOldReleasesAreReadButNotModified) {
-  for (const std::string& release : kReleaseCommits) {
-    copy_store_of_old_release(release);
-    EXPECT_TRUE(has_text(run_study_command("resume " + store_path_).stdout_text,
-                         "simulated by nines 0.1.0"))
-        << release;
-    EXPECT_TRUE(has_text(run_study_with_factor_levels("6h, 12h", 128).stdout_text,
-                         "simulated by nines 0.1.0"))
-        << release;
-    EXPECT_TRUE(has_text(run_study_command("export " + store_path_).stdout_text,
-                         R"("simulator": "0.1.0")"));
-    const std::string current_csv = export_csv(store_path_);
-    std::istringstream released_csv(file_contents(kReleasedStoreDir / (release + ".csv")));
-    for (std::string row; std::getline(released_csv, row);)
-      EXPECT_TRUE(has_text(current_csv, row)) << row;
-    EXPECT_TRUE(file_contents(store_path_) == file_contents(kReleasedStoreDir / (release + ".db")))
-        << release;
-  }
+TEST_F(StudyResume, AFinishedDesignOfAnotherBuildIsReplayedToo) {
+  run_as_if_by_another_simulator_version("study run " + write_study("6h, 12h", 128), store_path_);
+  run_sql(store_path_, "UPDATE design SET build = 'other'");
+  EXPECT_TRUE(has_text(run_study_with_factor_levels("6h, 12h", 128).stderr_text,
+                       "designs 1, 2 start again"));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 128));
+  run_sql(store_path_, "UPDATE design SET build = 'other'");
+  EXPECT_EQ(run_study_with_factor_levels("6h, 12h", 128).stderr_text, "");
 }
 
 TEST_F(StudyResume, UnfinishedStoresOfOldReleasesAreMigratedAndCompleted) {
@@ -272,7 +272,7 @@ TEST_F(StudyResume, UnfinishedStoresOfOldReleasesAreMigratedAndCompleted) {
     delete_last_block();
     const std::set<std::string> before = read_blocks(store_path_);
     run_study_command("resume " + store_path_);
-    EXPECT_EQ(run_sql(store_path_, "PRAGMA user_version"), Lines{"4"});
+    EXPECT_EQ(run_sql(store_path_, "PRAGMA user_version"), Lines{"5"});
     EXPECT_TRUE(std::ranges::includes(read_blocks(store_path_), before)) << release;
     EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 128)) << release;
   }
@@ -364,7 +364,7 @@ class RandomStoreOperations : public StudyResume {
     const std::set<std::string> blocks = read_blocks(store_path_);
     ASSERT_TRUE(std::ranges::includes(blocks, all_blocks_seen_));
     all_blocks_seen_ = blocks;
-    const bool has_archives = run_sql(store_path_, "PRAGMA user_version") == Lines{"4"};
+    const bool has_archives = run_sql(store_path_, "PRAGMA user_version") == Lines{"5"};
     check_export("", run_sql(store_path_, "SELECT label FROM design WHERE stopped_by IS NOT NULL"));
     if (!has_archives) return;
     for (const std::string& n :
@@ -445,7 +445,7 @@ class RandomStoreOperations : public StudyResume {
   std::set<std::string> all_blocks_seen_;
 };
 
-TEST_F(RandomStoreOperations, NeverLoseABlockOrMixSimulatorVersions) {
+TEST_F(RandomStoreOperations, SLOW_NeverLoseABlockOrMixSimulatorVersions) {
   for (unsigned seed = 0; seed < quick_or_long(8U, 200U); ++seed) {
     reset_store_with_seed(seed);
     for (int i = 0; i < 8; ++i) {

@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <linux/magic.h>
 #include <sqlite3.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -16,6 +17,7 @@
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/study/merge.hpp"
 #include "studies/study/runner.hpp"
+#include "studies/study/store/database.hpp"
 #include "studies/study/study_estimates.hpp"
 #include "tests/support/files.hpp"
 #include "tests/support/paths.hpp"
@@ -244,56 +246,37 @@ TEST_F(StoreInProcess, KeepsACopyOfItsDataFiles) {
 
 /// A store from an earlier release has no `precise` key. It keeps that release's stopping rule,
 /// which ignores sampling warnings.
-TEST(Store, OldStoreKeepsItsStoppingRule) {
-  const test::TempDir folder;
-  const std::string path = folder / "x.db";
-  const LoadedStudy loaded = load_study_file((kTestFileDir / "precise.yaml").string());
-  Store::create(path, loaded, {});
-  const auto stops_despite_warnings = [&] {
-    const LoadedStudy reloaded =
-        load_study(Store::open(path, Store::Access::read).study_source_texts());
-    return reloaded.study->campaign.stops_despite_undersampling;
-  };
-  EXPECT_FALSE(stops_despite_warnings());
-  sqlite3* database = nullptr;
-  ASSERT_EQ(sqlite3_open(path.c_str(), &database), SQLITE_OK);
-  ASSERT_EQ(
-      sqlite3_exec(database, "DELETE FROM study WHERE key = 'precise'", nullptr, nullptr, nullptr),
-      SQLITE_OK);
-  sqlite3_close(database);
-  EXPECT_TRUE(stops_despite_warnings());
+TEST(Store, UsesAWriteAheadLogOnlyOnKnownLocalFileSystems) {
+  EXPECT_TRUE(store::supports_write_ahead_log(EXT4_SUPER_MAGIC));
+  EXPECT_TRUE(store::supports_write_ahead_log(BTRFS_SUPER_MAGIC));
+  for (const std::uint32_t type :
+       std::array<std::uint32_t, 3>{V9FS_MAGIC, NFS_SUPER_MAGIC, 0x65735546 /*FUSE*/})
+    EXPECT_FALSE(store::supports_write_ahead_log(type)) << type;
 }
 
-/// An unobserved rare fire widens the interval of two designs' difference, except in an old store.
-TEST(Store, UndersamplingWidensDifferenceIntervalsExceptInOldStores) {
-  const auto is_significant = [](bool is_current_format) {
-    StudySourceTexts texts;
-    texts.study_path = "test.yaml";
-    texts.topology_path = "base.yaml";
-    texts.study_text = R"(nines-study: 1
+/// An unobserved rare fire widens the interval of two designs' difference.
+TEST(Store, UndersamplingWidensDifferenceIntervals) {
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
+  texts.topology_path = "base.yaml";
+  texts.study_text = R"(nines-study: 1
 topology: base.yaml
 runs: 640
 factors: {repair: {path: components.n.failures.crash.mttr, values: [2s, 3s]}})";
-    texts.topology_text = R"(nines: 1
+  texts.topology_text = R"(nines: 1
 components:
   users: {kind: client}
   n: {kind: node, failures: {crash: {mttf: 9d, mttr: 2s}, fire: {mttf: 200000y, mttr: 200d}}}
 groups: {g: {policy: active_active, members: n}}
 services: {s: {from: users, through: g}})";
-    texts.undersampling_widens_differences = is_current_format;
-    const LoadedStudy loaded = load_study(std::move(texts));
-    const test::TempDir folder;
-    Store store = Store::create(folder / "x.db", loaded, {});
-    DesignCache designs(loaded);
-    StudyScheduler scheduler(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(scheduler, designs, 1, std::atomic<bool>(false)));
-    return estimate_study(designs, store)
-        .designs.at(1)
-        .differences_from_reference.front()
-        .is_significant();
-  };
-  EXPECT_FALSE(is_significant(true));
-  EXPECT_TRUE(is_significant(false));
+  const LoadedStudy loaded = load_study(std::move(texts));
+  const test::TempDir folder;
+  Store store = Store::create(folder / "x.db", loaded, {});
+  DesignCache designs(loaded);
+  StudyScheduler scheduler(designs, &store, {}, {});
+  EXPECT_TRUE(run_on_threads(scheduler, designs, 1, std::atomic<bool>(false)));
+  const StudyEstimates estimates = estimate_study(designs, store);
+  EXPECT_FALSE(estimates.designs.at(1).differences_from_reference.front().is_significant());
 }
 
 /// For every library topology, a deserialised summary gives the same estimates as the original.

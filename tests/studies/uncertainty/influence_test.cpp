@@ -36,7 +36,7 @@ std::vector<std::string> example_names() {
 
 class LargestInfluences : public testing::TestWithParam<std::string> {};
 
-TEST_P(LargestInfluences, AgreeWithSeparateSimulations) {
+TEST_P(LargestInfluences, SLOW_AgreeWithSeparateSimulations) {
   const LoadResult loaded = load_topology("example.yaml", read_library_entry(GetParam()).text, "");
   Campaign campaign;
   campaign.sampling = Sampling::as_needed;

@@ -20,7 +20,7 @@ using KeyPaths = std::set<std::string>;
 
 void add_optional_keys(const MapSchema& schema, const std::string& prefix, KeyPaths& keys) {
   for (const Parameter& p : schema.parameters) {
-    if (!p.unimplemented_feature.empty() || !p.replaced_by.empty()) continue;
+    if (!p.unimplemented_feature.empty()) continue;
     const auto has_key = [&](const std::vector<std::string>& set) { return contains(set, p.key); };
     if (!p.is_required && std::ranges::none_of(schema.exactly_one_of_keys, has_key))
       keys.insert(prefix + p.key);

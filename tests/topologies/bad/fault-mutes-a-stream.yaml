@@ -6,4 +6,4 @@ streams: {wan: {to: n-2, lag: 1s}}
 groups: {g: {policy: primary_replica, members: n-*, replication: {}}}
 services: {s: {from: u, through: g, workload: {writes: 20/s}}}
 faults:
-  - {at: 100s, component: wan, effect: mute, for: 10s}
+  - {when: {at: 100s}, of: wan, effect: mute, for: 10s}

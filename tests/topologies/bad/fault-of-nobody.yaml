@@ -4,5 +4,5 @@ components:
   n-[1..3]: {kind: node, failures: {f: {mttf: 90d, mttr: 4h}}}
 groups:
   g: {policy: active_active, members: n-*}
-faults: [{at: 1h, component: n-9, for: 10min}]
+faults: [{when: {at: 1h}, of: n-9, for: 10min}]
 services: {s: {from: users, through: g}}

@@ -6,4 +6,4 @@ groups:
   web: {policy: active_active, members: web-*, min_healthy: 2}
 services:
   shop: {from: users, through: web, workload: {reads: 100/s}}
-maintenance: {patches: {of: web, when: {at: 30d, day: sun}, takes: 15min}}
+maintenance: {patches: {of: web, when: {at: 30d, days: sun}, takes: 15min}}

@@ -90,6 +90,20 @@ TEST(HugeFile, IsRejectedBeforeItIsRead) {
   EXPECT_EQ(loaded.errors[0].message, "the file is too large: 200000000 bytes (limit: 67108864)");
 }
 
+TEST(HugeFile, WithTooManyValuesIsRejectedBeforeItIsParsed) {
+  std::string text = "]unparsable: [";
+  for (int i = 0; i < 9'000'000; ++i) text += "1,";
+  const LoadResult loaded = load_topology("t.yaml", text, ".");
+  ASSERT_EQ(loaded.errors.size(), 1u);
+  EXPECT_EQ(loaded.errors[0].message, "the file has more than 8388608 values");
+}
+
+TEST(UnknownName, DoesNotSendItsEscapeCharacterToTheTerminal) {
+  const LoadResult loaded = load_topology("t.yaml", "nines: 1\n\"x\\e[2J\": 1\n", ".");
+  EXPECT_NE(format_diagnostics(loaded.errors, loaded.source).find("'x\uFFFD[2J'"),
+            std::string::npos);
+}
+
 TEST(MissingFile, ErrorHasThePathAndTheSystemMessage) {
   try {
     load_topology_file("/no/such/file.yaml");

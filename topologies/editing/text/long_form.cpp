@@ -8,25 +8,34 @@
 namespace nines {
 namespace {
 
-/// Edits the map at `path`, which is `before`, until it is `after`.
+/// Edits the value at `path`, which is `before`, until it is `after`. It changes as little text as
+/// it can, so that comments stay.
 bool write_differences(EditableYamlText& edit, const KeyPath& path, const YamlValue& before,
                        const YamlValue& after) {
-  const auto path_of = [&](const MapEntry& entry) {
+  const auto below = [&](const std::string& key) {
     KeyPath longer = path;
-    longer.push_back(entry.key.text);
+    longer.push_back(key);
     return longer;
   };
+  const std::string yaml = to_flow_yaml(after);
+  if (to_flow_yaml(before) == yaml) return true;
+  if (path == KeyPath{"faults"}) {  // the only list whose items are maps, and change in place
+    for (std::size_t i = 0; i < after.items.size(); ++i) {
+      if (!write_differences(edit, below(std::to_string(i)), before.items[i], after.items[i]))
+        return false;
+    }
+    return true;
+  }
+  if (before.entries.empty() || after.entries.empty()) return edit.set(path, yaml);
   const auto write = [&](const MapEntry& entry) {
     const YamlValue* const old = before.find(entry.key.text);
-    if (old != nullptr && !old->entries.empty() && !entry.value.entries.empty())
-      return write_differences(edit, path_of(entry), *old, entry.value);
-    const std::string yaml = to_flow_yaml(entry.value);
-    return (old != nullptr && to_flow_yaml(*old) == yaml) || edit.set(path_of(entry), yaml);
+    return old != nullptr ? write_differences(edit, below(entry.key.text), *old, entry.value)
+                          : edit.set(below(entry.key.text), to_flow_yaml(entry.value));
   };
   // Erasing comes last, because it also removes a map that it leaves empty.
   return std::ranges::all_of(after.entries, write) &&
          std::ranges::all_of(before.entries, [&](const MapEntry& entry) {
-           return after.find(entry.key.text) != nullptr || edit.erase(path_of(entry));
+           return after.find(entry.key.text) != nullptr || edit.erase(below(entry.key.text));
          });
 }
 

@@ -258,8 +258,8 @@ class HaproxyParser {
   }
 
   void parse_timeout(const ConfigLine& line, HaproxyInheritableSettings& settings) {
-    const bool is_legacy = line[0].text != "timeout";
-    const std::size_t value_index = is_legacy ? 1 : 2;
+    const bool is_one_word = line[0].text != "timeout";
+    const std::size_t value_index = is_one_word ? 1 : 2;
     const std::string name = line[0].text == "contimeout"   ? "connect"
                              : line[0].text == "srvtimeout" ? "server"
                              : line.size() > 1              ? line[1].text

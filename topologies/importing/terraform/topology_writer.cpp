@@ -26,23 +26,22 @@ std::string block_of_lines(const std::vector<const char*>& lines) {
   return "\n      " + join(lines, "\n      ");
 }
 
-/// Users name these in `--set`, so a type keeps its name, and its effect on each kind of resource.
+/// Users name these in `--set`, so a type keeps its name.
 std::vector<DraftEntry> all_component_types() {
   const std::pair<std::string, std::string> machine{"part", "virtual-machine"};
-  return {
-      {"server",
-       {machine, {"failures", block_of_lines({kHostOutage, kCrash, kHang})}},
-       "a hang lasts until an operator ends it"},
-      {"host", {machine, {"failures", fmt::format("{{{}}}", kHostOutage)}}},
-      {"rds-instance",
-       {{"like", "host"}, {"failures", block_of_lines({"outage: {}  # as in host", kLostVolume})}},
-       "Amazon EBS User Guide: 0.1 to 0.2 % of volumes fail in a year"},
-      {"process",
-       {{"failures", block_of_lines({kCrash, kHang})}},
-       "a hang lasts until an operator ends it"},
-      {"aurora-instance",
-       {machine, {"failures", "{outage: {mttr: 10min}}"}},
-       "recreated in the same zone (Aurora User Guide, \"High availability\")"}};
+  return {{"server",
+           {machine, {"failures", block_of_lines({kHostOutage, kCrash, kHang})}},
+           "a hang lasts until an operator ends it"},
+          {"host", {machine, {"failures", fmt::format("{{{}}}", kHostOutage)}}},
+          {"rds-instance",
+           {machine, {"failures", block_of_lines({kHostOutage, kLostVolume})}},
+           "Amazon EBS User Guide: 0.1 to 0.2 % of volumes fail in a year"},
+          {"process",
+           {{"failures", block_of_lines({kCrash, kHang})}},
+           "a hang lasts until an operator ends it"},
+          {"aurora-instance",
+           {machine, {"failures", "{outage: {mttr: 10min}}"}},
+           "recreated in the same zone (Aurora User Guide, \"High availability\")"}};
 }
 
 /// Returns NAME-1, or the range NAME-[1..count].
@@ -97,7 +96,6 @@ class TopologyWriter {
       if (database.is_simulated) add_database(database);
     }
     for (const Service& service : in_.services) add_service(service);
-    if (used_types_.contains("rds-instance")) used_types_.insert("host");
     for (const DraftEntry& type : all_component_types()) {
       if (used_types_.contains(type.name)) draft_.custom_types.push_back(type);
     }

@@ -149,7 +149,7 @@ std::vector<HealthCheckCase> health_check_cases() {
   return cases;
 }
 
-TEST(HealthCheckDelay, MatchesACheckByCheckSimulation) {
+TEST(HealthCheckDelay, SLOW_MatchesACheckByCheckSimulation) {
   for (const HealthCheckCase& c : health_check_cases()) {
     for (const ObservedSymptom symptom :
          {ObservedSymptom::refused, ObservedSymptom::hangs, ObservedSymptom::silent}) {

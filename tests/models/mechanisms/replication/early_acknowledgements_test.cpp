@@ -113,7 +113,7 @@ TEST(MultiPrimaryLag, ConflictsOnlyIfOthersTookWritesMeanwhile) {
       20, 1e-6);
 }
 
-TEST(EarlyAcknowledgements, AgreeWithTheExactSolution) {
+TEST(EarlyAcknowledgements, SLOW_AgreeWithTheExactSolution) {
   const std::string lag = "lag: exponential(mean=2s)";
   const std::string backup =
       ", backup: {every: exponential(mean=1min), restore: exponential(mean=1min)}";

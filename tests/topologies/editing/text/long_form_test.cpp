@@ -45,6 +45,26 @@ FailureSpec only_failure_mode(const std::string& keys, const WhatIf& what_if = {
   return modes.front();
 }
 
+TEST(OldKeys, OfScriptedFaultsKeepTheirMeaningAndTheirComments) {
+  const std::string design =
+      "domains: {east: {}}\ncomponents: {a: {domain: east}}\nservices: {s: {through: a}}\n";
+  const std::string old_faults = R"(faults:
+  # the drill
+  - {at: 1h, component: "domain:east", for: 1h}  # in May
+  - at: 2h
+    every: 1d
+    component: a
+    for: 5min  # measured
+)";
+  expect_same(design + old_faults, design + R"(faults:
+  - {when: {at: 1h}, of: east, for: 1h}
+  - {when: {first: 2h, every: 1d}, of: a, for: 5min}
+)");
+  const std::string rewritten = in_long_form("nines: 1\n" + design + old_faults).text();
+  for (const char* comment : {"# the drill", "# in May", "# measured"})
+    EXPECT_NE(rewritten.find(comment), std::string::npos) << rewritten;
+}
+
 TEST(ShortForms, ThreeSlasInSeriesTakeSixLines) {
   expect_same(R"(components:
   gateway: {availability: 99.95 %, source: {availability: contract}}

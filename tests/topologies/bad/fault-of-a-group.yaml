@@ -1,8 +1,0 @@
-nines: 1
-components:
-  users: {kind: client}
-  n-[1..3]: {kind: node, failures: {f: {mttf: 90d, mttr: 4h}}}
-groups:
-  g: {policy: active_active, members: n-*}
-faults: [{at: 1h, component: g, for: 10min}]
-services: {s: {from: users, through: g}}
