@@ -74,7 +74,13 @@ add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli nines_cold)
 install(TARGETS nines COMPONENT nines)
 install(DIRECTORY library lessons DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
-install(FILES study.schema.json DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
+# The first line of each bundled file points editors to its JSON Schema.
+add_custom_command(TARGET nines POST_BUILD
+  COMMAND nines schema > topology.schema.json COMMAND nines schema --study > study.schema.json)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/topology.schema.json
+  DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/study.schema.json
+  DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
 
 # `import nines`, for the Python that is installed with pybind11. It runs the program for some calls.
 if(pybind11_FOUND)

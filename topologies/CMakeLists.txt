@@ -62,4 +62,3 @@ target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_cold)
 nines_compile_in_units(nines_editing 300)
 
 install(DIRECTORY library DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)
-install(FILES topology.schema.json DESTINATION ${NINES_DATA_FOLDER}/topologies COMPONENT nines)

@@ -9,7 +9,7 @@ import jsonschema
 import yaml
 
 root = pathlib.Path(sys.argv[1])
-schema = json.loads((root / "topologies/topology.schema.json").read_text())
+schema = json.load(sys.stdin)
 validator = jsonschema.Draft202012Validator(schema)
 validator.check_schema(schema)
 

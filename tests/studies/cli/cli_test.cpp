@@ -202,16 +202,13 @@ std::map<std::string, std::string> split_into_reference_pages(const std::string&
 }
 
 /// To regenerate the pages: NINES_ACCEPT=1 cli_tests --gtest_filter=Cli.Reference*
-TEST(Cli, ReferencePagesAndSchemaFileAreUpToDate) {
+TEST(Cli, ReferencePagesAreUpToDate) {
   for (const auto& [name, text] :
        split_into_reference_pages(run_nines_cli("schema --reference").stdout_text)) {
     const std::string path = source_path("docs/reference/" + name);
     if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(path) << text;
     EXPECT_EQ(file_contents(path), text) << name;
   }
-  EXPECT_EQ(run_nines_cli("schema").stdout_text,
-            file_contents(source_path("topologies/topology.schema.json")))
-      << "run: nines schema > topologies/topology.schema.json";
 }
 
 TEST(Cli, JsonResultsMatchTheirSchemas) {
@@ -302,7 +299,9 @@ TEST(Cli, JsonResultsMatchTheirSchemas) {
 /// The JSON schema and the loader must both reject malformed files and both accept valid ones.
 TEST(Cli, SLOW_SchemaAndLoaderAgreeOnValidFiles) {
   const std::string script = source_path("tests/topologies/schema_check.py");
-  const int status = std::system(("python3 " + script + " " + source_path("")).c_str());
+  const int status = std::system(
+      fmt::format("{} schema | python3 {} {}", nines_executable_path(), script, source_path(""))
+          .c_str());
   EXPECT_EQ(WEXITSTATUS(status), 0);
 }
 
