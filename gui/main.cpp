@@ -59,9 +59,10 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
   const nines::Lesson lesson = nines::read_lesson(lesson_path.toStdString());
   if (handout_path == notes_path)
     throw nines::report::UsageError("--handout and --notes name the same file");
-  for (const QString& path : {handout_path, notes_path}) {
+  for (const auto& [path, kind] : {std::pair(handout_path, nines::report::kHandout),
+                                   std::pair(notes_path, nines::report::kTeacherNotes)}) {
     if (path.isEmpty()) continue;
-    nines::report::check_output(path.toStdString(), nines::report::kPicture, overwrite,
+    nines::report::check_output(path.toStdString(), with_format_of_sheet(kind, path), overwrite,
                                 nines::input_paths_of(lesson));
   }
   const nines::report::Language language = nines::report::detect_language(lesson);
@@ -71,10 +72,11 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
     QApplication::installTranslator(&diagram_translator);
   const std::atomic<bool> never_cancelled{false};
   if (!handout_path.isEmpty())
-    save_lesson_sheet(lesson, nines::report::make_handout(lesson, language), handout_path);
+    save_lesson_sheet(lesson, nines::report::make_handout(lesson, language), handout_path,
+                      nines::report::kHandout);
   if (!notes_path.isEmpty()) {
     save_lesson_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
-                      notes_path);
+                      notes_path, nines::report::kTeacherNotes);
   }
 }
 

@@ -100,7 +100,7 @@ void LessonScorePage::update_score_sheet() {
 }
 
 void LessonScorePage::save_score_sheet(const QString& path) const {
-  save_lesson_sheet(progress_->lesson, make_score_sheet_from_progress(), path);
+  save_lesson_sheet(progress_->lesson, make_score_sheet_from_progress(), path, report::kScoreSheet);
 }
 
 void LessonScorePage::save_homework(const QString& path) const {

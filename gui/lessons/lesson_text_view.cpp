@@ -184,10 +184,16 @@ void print_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
   document.print(&device);
 }
 
-void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
-                       const QString& path) {
+report::OutputKind with_format_of_sheet(report::OutputKind kind, const QString& path) {
+  if (path.endsWith(".html", Qt::CaseInsensitive)) kind.format = report::FileFormat::html;
+  return kind;
+}
+
+void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path,
+                       report::OutputKind kind) {
+  kind = with_format_of_sheet(kind, path);
   QBuffer bytes;
-  if (path.endsWith(".html", Qt::CaseInsensitive)) {
+  if (kind.format == report::FileFormat::html) {
     SandboxedTextDocument document;
     fill_document_for_print(document, lesson, sheet, true);
     bytes.setData(document.toHtml().toUtf8());
@@ -199,7 +205,7 @@ void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
     device.setTitle(to_qstring(lesson.title));
     print_lesson_sheet(lesson, sheet, device);
   }
-  confirmed_output(path, report::kPicture).write(bytes.data().toStdString());
+  confirmed_output(path, kind).write(bytes.data().toStdString());
 }
 
 }  // namespace nines::gui

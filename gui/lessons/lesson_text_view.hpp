@@ -3,6 +3,7 @@
 
 #include <QTextBrowser>
 
+#include "studies/report/format/output_file.hpp"
 #include "studies/report/lesson/sheets.hpp"
 
 class QPagedPaintDevice;
@@ -32,6 +33,8 @@ class LessonTextView final : public QTextBrowser {
 void print_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
                         QPagedPaintDevice& device);
 /// Saves `sheet` as a single HTML file if `path` ends in .html, else as PDF. Throws on failure.
-void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path);
+void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path,
+                       report::OutputKind kind);
+report::OutputKind with_format_of_sheet(report::OutputKind kind, const QString& path);
 
 }  // namespace nines::gui

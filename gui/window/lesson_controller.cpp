@@ -226,7 +226,8 @@ void LessonController::save_as_one_file() {
 
 void LessonController::save_handout() {
   const auto write = [](const Lesson& lesson, const QString& path) {
-    save_lesson_sheet(lesson, report::make_handout(lesson, report::detect_language(lesson)), path);
+    save_lesson_sheet(lesson, report::make_handout(lesson, report::detect_language(lesson)), path,
+                      report::kHandout);
   };
   export_lesson_file(tr("Save the handout"), "-handout.pdf", tr("PDF (*.pdf);;Web page (*.html)"),
                      write);
@@ -239,7 +240,7 @@ void LessonController::save_teacher_notes() {
           [this, lesson, path,
            sheet = report::make_teacher_notes(lesson, report::detect_language(lesson), cancelled)] {
             try {
-              save_lesson_sheet(lesson, sheet, path);
+              save_lesson_sheet(lesson, sheet, path, report::kTeacherNotes);
             } catch (const std::exception& error) {
               Q_EMIT teacher_notes_task_.failed(translate_message(message_of(error)));
             }

@@ -1,6 +1,7 @@
 #include "gui/work/export.hpp"
 #include "gui/style/formatting.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <stdexcept>
 
@@ -76,6 +77,12 @@ void simulate_and_export_charts(const QString& path, const QString& folder, cons
   diagram.set_content(
       {loaded.topology, compute_free_layout_positions(*loaded.topology, loaded.root)});
   for (const QString& file : diagram_files) save_diagram(diagram, file, QFileInfo(path).fileName());
+  for (const QFileInfo& file : QDir(folder).entryInfoList(QDir::Files)) {
+    const QString name = folder + "/" + file.fileName();
+    if (file.suffix() == "csv" && !report::would_replace_work(to_utf8(name), report::kChartData) &&
+        std::ranges::count(chart_files, name, &std::pair<QString, Chart>::first) == 0)
+      std::fprintf(stderr, "%s and its pictures are from an earlier export\n", qPrintable(name));
+  }
 }
 
 }  // namespace nines::gui

@@ -64,7 +64,8 @@ void check_outputs_differ(const std::vector<std::pair<const char*, std::string>>
   namespace fs = std::filesystem;
   std::map<fs::path, const char*> option_by_path;
   for (const auto& [option, path] : path_by_option) {
-    if (path.empty() || path == "-") continue;
+    // A pipe, such as /dev/stdout, has no canonical path.
+    if (path.empty() || path == "-" || fs::is_other(path)) continue;
     const auto [other, is_new] =
         option_by_path.emplace(fs::weakly_canonical(fs::absolute(path)), option);
     if (!is_new)

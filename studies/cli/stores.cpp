@@ -131,7 +131,10 @@ std::vector<std::string> store_and_study_paths(const Store& store) {
   return paths;
 }
 
-int execute_export(const StoreCommandOptions& options) {
+int execute_export(StoreCommandOptions options) {
+  if (options.output_path.ends_with(".csv") && !options.output.json &&
+      !options.output.dataframe_csv)
+    options.output.csv = true;
   const Store current = Store::open(options.store_path, Store::Access::read);
   if (options.result_archive_number != 0)
     check_archive_exists(current, options.result_archive_number);
@@ -272,7 +275,7 @@ void print_resimulated_designs_notice(const std::string& store_path,
   const std::size_t unlisted = designs.size() - names.size();
   const bool is_singular = designs.size() == 1;
   report::print_stderr(
-      "{}: {} {}{} {} again, because this build of nines does not reproduce {} stored results.\n",
+      "{}: {} {}{} {} again, because {} stored results are from another version or build.\n",
       store_path, is_singular ? "design" : "designs", fmt::format("{}", fmt::join(names, ", ")),
       unlisted > 0 ? fmt::format(" and {} more", report::format_integer(unlisted)) : "",
       is_singular ? "starts" : "start", is_singular ? "its" : "their");

@@ -91,6 +91,9 @@ YamlValue to_yaml(const py::handle& value) {
   } else if (py::isinstance<py::list>(value) || py::isinstance<py::tuple>(value)) {
     node.kind = YamlValue::Kind::sequence;
     for (const py::handle& item : value) node.items.push_back(to_yaml(item));
+  } else if (py::hasattr(value, "total_seconds")) {
+    node = {YamlValue::Kind::scalar,
+            fmt::format("{}s", value.attr("total_seconds")().cast<double>())};
   } else if (!value.is_none()) {
     node.kind = YamlValue::Kind::scalar;
     const bool is_text = py::isinstance<py::str>(value);

@@ -270,6 +270,10 @@ for _ in range(2):
         self.assertRaisesRegex(ValueError, '"8h"', self.pair.change, {MTTR: 8})
         self.assertRaisesRegex(ValueError, '"6h"', nines.Study, self.pair,
                                factors={"repair": {"path": MTTR, "values": [8, 4]}})
+        self.assertRaisesRegex(ValueError, '"8h"', nines.Study, self.pair,
+                               factors={"repair": {"choices": {"slow": {MTTR: 8}}}})
+        self.assertEqual(self.pair.change({MTTR: datetime.timedelta(hours=2)}).solve(),
+                         self.pair.change({MTTR: "2h"}).solve())
         self.assertWarnsRegex(UserWarning, '"480min"', self.pair.change, {MTTR: 480})
         solved = nines.Study(self.pair, {MTTR + " (h)": [8]}, method="solve").run()
         self.assertAlmostEqual(solved["shop.unavailability"][0] / (8 / 2408) ** 2, 1)

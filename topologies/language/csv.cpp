@@ -86,7 +86,11 @@ void CsvTable::choose_separator(CommaRole comma) {
     }
     // The +1 tolerates one short row: in tables written by R, the header lacks its first cell.
     const bool fits_most_rows = best_count > 0 && 5 * (best_count + 1) >= 4 * rows_.size();
-    if (!fits_most_rows || 2 * duration_rows >= rows_.size()) best = 0;
+    const bool is_name_and_unit =
+        best != 0 && rows_.front().cell_count == 2 &&
+        std::string_view("([").find(text_[cells_[rows_.front().first_cell + 1].begin]) !=
+            std::string_view::npos;
+    if (!fits_most_rows || is_name_and_unit || 2 * duration_rows >= rows_.size()) best = 0;
   }
   separator_ = best;
 }

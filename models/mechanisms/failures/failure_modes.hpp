@@ -31,9 +31,6 @@ bool takes_component_down(const FailureSpec& mode);
 /// Returns the name of the crew given by `repair` or `by(…)`; empty if the repair needs no crew.
 const std::string& repair_crew_name(const FailureSpec& mode);
 
-/// Internal key of a scripted fault's mode: the name of the failure mode that it imitates.
-inline constexpr const char* kImitatedModeKey = "imitates";
-
 /// Returns a mode that fails only when a reaction calls `ReactionContext::fail`.
 FailureSpec induced_failure_mode(std::string name, std::string downtime_category,
                                  const TimeField& repair_time);

@@ -111,6 +111,7 @@ def run(arguments: Sequence[str], launcher: Sequence[str] = ()) -> Outcome:
                   or STOPPED_AT_TIME_LIMIT in messages.splitlines())
     if not (has_result or was_interrupted):
         kind = ValueError if process.returncode in (USAGE_ERROR, BAD_INPUT) else RuntimeError
+        messages = messages.replace("with --force", "with force=True")
         raise kind(messages.strip() or f"nines ended with exit code {process.returncode}")
     print(messages, end="", file=sys.stderr)
     return Outcome(text, process.returncode, was_interrupted)

@@ -6,7 +6,7 @@ import json
 import os
 import shutil
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from numbers import Real
 from pathlib import Path
 from typing import Any
@@ -58,10 +58,14 @@ class Study:
         if "unit" in factor or not {"path", "choices"} & set(factor):
             return factor
         levels = [*factor.get("values", []), *map(factor.get("range", {}).get, ("from", "to"))]
-        numbers = [float(level) for level in levels if isinstance(level, Real)]
         paths = factor.get("path", [])
-        for path in [paths] if isinstance(paths, str) else paths:
-            self._topology._check_plain_numbers(path, numbers)
+        levels_by_path = {path: levels for path in ([paths] if isinstance(paths, str) else paths)}
+        for changes in factor.get("choices", {}).values():
+            for path, level in _values_by_path(changes or {}):
+                levels_by_path.setdefault(path, []).append(level)
+        for path, levels in levels_by_path.items():
+            self._topology._check_plain_numbers(
+                path, [float(level) for level in levels if isinstance(level, Real)])
         return {"unit": "SI", **factor}
 
     @classmethod
@@ -146,6 +150,14 @@ class Study:
             return f"Study.load({self._file!r})"
         names = self._columns or self._keys.get("factors", [])
         return f"<Study of {self._topology.name}; varies: {', '.join(names)}>"
+
+
+def _values_by_path(changes: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
+    for key, value in changes.items():
+        if isinstance(value, Mapping):
+            yield from ((f"{key}.{path}", inner) for path, inner in _values_by_path(value))
+        else:
+            yield key, value
 
 
 def _to_plain_value(value: Any) -> Any:

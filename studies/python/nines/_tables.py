@@ -69,6 +69,8 @@ def to_csv(columns: Mapping[str, Sequence[Any]], missing: str) -> bytes:
     def text_of(cell: Any) -> str:
         if not isinstance(cell, str) and str(cell) in ("None", "nan", "<NA>", "NaT"):
             return missing
+        if type(cell).__name__ == "timedelta64":  # NumPy's, without importing it
+            cell = cell.astype("timedelta64[us]").item()
         return f"{cell.total_seconds()!r}s" if isinstance(cell, timedelta) else str(cell)
 
     text = io.StringIO(newline="")

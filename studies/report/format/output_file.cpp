@@ -31,11 +31,12 @@ constexpr std::string_view kStampWords = "nines replaces this file only while it
 
 /// The first extension of a format is its usual one.
 constexpr std::pair<std::string_view, FileFormat> kFormatByExtension[] = {
-    {".yaml", FileFormat::yaml}, {".yml", FileFormat::yaml},   {".html", FileFormat::html},
-    {".htm", FileFormat::html},  {".svg", FileFormat::svg},    {".csv", FileFormat::csv},
-    {".json", FileFormat::json}, {".pdf", FileFormat::other},  {".png", FileFormat::other},
-    {".jpg", FileFormat::other}, {".xlsx", FileFormat::other}, {".xls", FileFormat::other},
-    {".ods", FileFormat::other}, {".docx", FileFormat::other}, {".db", FileFormat::other}};
+    {".yaml", FileFormat::yaml},  {".yml", FileFormat::yaml},  {".html", FileFormat::html},
+    {".htm", FileFormat::html},   {".svg", FileFormat::svg},   {".csv", FileFormat::csv},
+    {".json", FileFormat::json},  {".pdf", FileFormat::pdf},   {".md", FileFormat::other},
+    {".tsv", FileFormat::other},  {".png", FileFormat::other}, {".jpg", FileFormat::other},
+    {".xlsx", FileFormat::other}, {".xls", FileFormat::other}, {".ods", FileFormat::other},
+    {".docx", FileFormat::other}, {".db", FileFormat::other}};
 
 bool has_comments(FileFormat format) {
   return format == FileFormat::yaml || format == FileFormat::html || format == FileFormat::svg;
@@ -147,7 +148,9 @@ void check_output(const std::string& path, OutputKind kind, Overwrite overwrite,
   }
   if (overwrite == Overwrite::own_output && would_replace_work(path, kind)) {
     throw Error<UsageError>(
-        Message("{}: already exists, and is not an unedited output of the same kind", path),
+        kind.is_stamped
+            ? Message("{}: already exists, and is not an unedited output of the same kind", path)
+            : Message("{}: already exists", path),
         "choose another name, or replace it with --force");
   }
   if (overwrite != Overwrite::forced) check_extension(path, kind.format);

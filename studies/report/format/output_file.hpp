@@ -12,7 +12,7 @@
 
 namespace nines::report {
 
-enum class FileFormat : unsigned char { yaml, html, svg, csv, json, other };
+enum class FileFormat : unsigned char { yaml, html, svg, csv, json, pdf, other };
 
 struct OutputKind {
   const char* name;  ///< part of the stamp, so it must not change
@@ -39,7 +39,11 @@ inline constexpr OutputKind kGrades{"grades", FileFormat::csv};
 inline constexpr OutputKind kChartData{"data of a chart", FileFormat::csv};
 inline constexpr OutputKind kResultsAsCsv{"results", FileFormat::csv};
 inline constexpr OutputKind kResultsAsJson{"results", FileFormat::json};
-/// A picture or a page whose format the name of its file selects.
+/// These are HTML if the name of the file says so.
+inline constexpr OutputKind kHandout{"handout", FileFormat::pdf};
+inline constexpr OutputKind kTeacherNotes{"teacher's notes", FileFormat::pdf};
+inline constexpr OutputKind kScoreSheet{"score sheet", FileFormat::pdf};
+/// A picture whose format the name of its file selects.
 inline constexpr OutputKind kPicture{"picture", FileFormat::other};
 
 /// What the user has allowed an output to replace. An input of the same command is never replaced.

@@ -18,10 +18,14 @@ namespace {
 
 /// A failure mode may state its times through other keys, such as `afr`.
 std::optional<double> mean_of_failure_key(const Settings& mode, const std::string& key) {
-  if (key == "mttf" || key == "time_to_failure")
-    return time_to_failure_of(read_spec<FailureSpec>(mode))->mean();
-  if (key == "mttr" || key == "time_to_repair")
-    return time_to_repair_of(read_spec<FailureSpec>(mode))->mean();
+  const auto spec = read_spec<FailureSpec>(mode);
+  const double mttf_s = time_to_failure_of(spec)->mean();
+  const double mttr_s = time_to_repair_of(spec)->mean();
+  if (key == "mttf" || key == "time_to_failure") return mttf_s;
+  if (key == "mttr" || key == "time_to_repair") return mttr_s;
+  if (key == "failure_rate") return 1.0 / mttf_s;
+  if (key == "repair_rate") return 1.0 / mttr_s;
+  if (key == "afr") return -std::expm1(-kYear_s / mttf_s);
   return std::nullopt;
 }
 

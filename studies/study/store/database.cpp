@@ -155,7 +155,7 @@ void WriterLock::lock_store(const std::string& store_path) {
 
 WriterLock::~WriterLock() {
   if (store_fd_ >= 0) ::close(store_fd_);
-  ::unlink(lock_file_path_.c_str());
+  if (::lseek(fd_, 0, SEEK_END) == 0) ::unlink(lock_file_path_.c_str());  // ours is empty
   ::close(fd_);
 }
 

@@ -85,7 +85,7 @@ class OutputFiles(unittest.TestCase):
         done = nines(command)
         self.assertEqual(done.returncode, 0, command + "\n" + done.stderr)
 
-    def is_refused(self, command, message="--force|is an input file"):
+    def is_refused(self, command, message="--force|is an input file|name it"):
         before = contents()
         done = nines(command)
         self.assertEqual((done.returncode, done.stdout), (2, ""), command + "\n" + done.stderr)
@@ -117,7 +117,9 @@ class OutputFiles(unittest.TestCase):
         for writer, name in files.items():
             self.succeeds(f"{writer} {name}")
         for writer, name in files.items():
-            for other in set(files.values()) - {name}:
+            # The name of a CSV file selects that format.
+            same_kind = [files["study export study.db --csv -o"]] * writer.endswith("db -o")
+            for other in set(files.values()) - {name, *same_kind}:
                 self.is_refused(f"{writer} {other}", "--force|name it")
             if not writer.startswith("init"):
                 self.succeeds(f"{writer} {name}")
@@ -155,6 +157,8 @@ class OutputFiles(unittest.TestCase):
             next(pathlib.Path().glob(pattern)).write_text("mine")
             self.is_refused(command)
         self.succeeds("gui lesson.yaml --handout a.pdf --force")
+        self.is_refused("gui lesson.yaml --notes a.pdf")
+        self.is_refused("gui lesson.yaml --handout a.docx", "name it a.pdf")
 
     def test_a_default_name_spares_a_file_that_the_user_never_named(self):
         shutil.copy("notes.html", "study.html")
@@ -167,12 +171,20 @@ class OutputFiles(unittest.TestCase):
 
     def test_a_name_must_not_promise_another_format(self):
         self.is_refused("run web.yaml --report report.pdf", "name it report.html")
+        self.succeeds("study export study.db -o a.csv")
+        self.assertTrue(pathlib.Path("a.csv").read_text().startswith("design,"))
         self.is_refused("run web.yaml --report a --outcomes a", "name the same file")
 
     def test_an_empty_file_or_a_device_may_be_written(self):
         pathlib.Path("empty").touch()
         self.succeeds("import haproxy.cfg -o empty")
         self.succeeds("import haproxy.cfg -o /dev/null")
+        self.assertIn("run,subject", nines("run web.yaml --runs 64 --outcomes /dev/stdout").stdout)
+
+    def test_a_file_named_like_the_lock_of_a_store_stays(self):
+        pathlib.Path("study.db.lock").write_text("mine")
+        self.succeeds("study run study.yaml")
+        self.assertEqual(pathlib.Path("study.db.lock").read_text(), "mine")
 
     def test_a_missing_folder_is_reported_before_the_work(self):
         done = nines("run web.yaml --report missing/a.html")

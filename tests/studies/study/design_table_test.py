@@ -77,6 +77,9 @@ class DesignTable(unittest.TestCase):
         rate = self.run_table("id,types.server.failures.crash.repair_rate (1/h)\na,0.5\n",
                               factors="")
         self.assertAlmostEqual(downtime(rate[0])["value"] / exact(2, 2), 1)
+        alone = self.run_table("types.server.failures.crash.time_to_repair (h)\n"
+                               "exponential(mean=2h)\n", factors="")
+        self.assertAlmostEqual(downtime(alone[0])["value"] / exact(2, 2), 1)
         for table, message in [("repair time (d),servers\n1,2\n", "its factor has the unit h"),
                                ("repair time (GB),servers\n1,2\n", "'GB' is not a unit of"),
                                ("repair time,servers (k)\n1,2\n", "'k' is not a unit of")]:
@@ -93,6 +96,8 @@ components:
         for path, cells, unit in [("types.server.failures.crash.mttf", "73 365", "d"),
                                   ("types.server.failures.crash.mttr", "480 240", "min"),
                                   ("web-1.mttr", "8 4", "h"),
+                                  ("types.server.failures.crash.repair_rate", "2 4", "/d"),
+                                  ("types.server.failures.crash.failure_rate", "3 5", "/y"),
                                   ("types.base.failures.hardware.mttr", "48 24", "h"),
                                   ("types.base.failures.hardware.mttf", "4 2y", "y"),
                                   ("dns.availability", "99.9 99", "%")]:

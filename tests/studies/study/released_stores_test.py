@@ -22,6 +22,7 @@ import unittest
 
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
 FOLDER = pathlib.Path(sys.argv.pop(1)).resolve()
+TESTS = pathlib.Path(__file__).resolve().parents[2]
 STORES = sorted([*FOLDER.rglob("*.db"), *FOLDER.rglob("*.db.xz")])
 
 
@@ -129,6 +130,15 @@ class ReleasedStores(unittest.TestCase):
                 self.has_figures(archived, {key: row for key, row in old.items()
                                             if row["measure"] != "invalid"})
                 self.assertEqual(self.exported(store), self.exported(self.run_anew(store)))
+
+    def test_a_finished_study_is_corrected(self):
+        """A fire every 50 years loses the writes since the start; 0.3.0 spared the backup."""
+        store = copy(TESTS / "studies/files/released/ae0addd7.db.xz")
+        lost_writes = ("1", "g", "lost_writes_per_year")
+        self.assertLess(float(self.exported(store)[lost_writes]["high"]), 2000)
+        self.printed("study", "resume", store, "--quiet")
+        row, year_s = self.exported(store)[lost_writes], 365 * 86400
+        self.assertTrue(2000 < float(row["low"]) < year_s / 2 / 50 < float(row["high"]), row)
 
     def run_anew(self, store):
         """Runs the texts of a store into a new one, and returns that."""
