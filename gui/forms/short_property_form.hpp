@@ -103,6 +103,7 @@ class ShortPropertyForm final : public QScrollArea {
   /// Makes `typed` the only way in which the components at `path` fail without losing data.
   bool write_availability(EditableYamlText& edit, const KeyPath& path, const std::string& component,
                           const std::string& typed);
+  void add_heading_of_failure_modes();
   void add_failure_rows(const TopologyComponent& component, const KeyPath& path);
   void add_group_failure_rows(const TopologyGroup& group);
   /// Returns the members of a group if `path` is a key of theirs in the group's form; else none.

@@ -165,19 +165,29 @@ void ShortPropertyForm::add_availability_row(const TopologyComponent& component,
       });
   field->setPlaceholderText(is_mixed                            ? tr("Mixed")
                             : component.failure_modes().empty() ? tr("e.g. 99.9 %")
-                                                                : tr("replaces the modes below"));
+                                                                : tr("replaces failures"));
   add_labelled_row(tr("Availability"), field);
+}
+
+/// Takes one row, so that the form of a typical server fits the screen of a small laptop.
+void ShortPropertyForm::add_heading_of_failure_modes() {
+  const int row = grid_->rowCount();
+  auto* title = new ThemedLabel(FontSize::body, FontWeight::bold);
+  title->setText(tr("Failures"));
+  grid_->addWidget(title, row, 0, Qt::AlignBottom);
+  for (int column = 1; column <= 2; ++column) {
+    auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+    caption->setText(column == 1 ? tr("MTTF") : tr("MTTR"));
+    grid_->addWidget(caption, row, column, Qt::AlignBottom);
+  }
 }
 
 void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
   add_availability_row(component, path);
-  add_section_title(component.failure_modes().empty() ? tr("No failure modes")
-                                                      : tr("Failure modes"));
-  const int header_row = grid_->rowCount();
-  for (int column = 1; column <= 2 && !component.failure_modes().empty(); ++column) {
-    auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
-    caption->setText(column == 1 ? tr("MTTF") : tr("MTTR"));
-    grid_->addWidget(caption, header_row, column);
+  if (component.failure_modes().empty()) {
+    add_section_title(tr("No failure modes"));
+  } else {
+    add_heading_of_failure_modes();
   }
   for (const TableEntry& mode : component.source->table("failures")) {
     const int row = grid_->rowCount();

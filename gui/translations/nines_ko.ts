@@ -1563,7 +1563,7 @@
         <translation>고장 모드 없음</translation>
     </message>
     <message>
-        <source>Failure modes</source>
+        <source>Failures</source>
         <translation>고장 모드</translation>
     </message>
     <message>
@@ -1627,7 +1627,7 @@
         <translation>가용성</translation>
     </message>
     <message>
-        <source>replaces the modes below</source>
+        <source>replaces failures</source>
         <translation>아래 고장 모드를 대체</translation>
     </message>
     <message>
