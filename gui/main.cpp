@@ -71,9 +71,10 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
       diagram_translator.load(":/translations/nines_ko"))
     QApplication::installTranslator(&diagram_translator);
   const std::atomic<bool> never_cancelled{false};
-  if (!handout_path.isEmpty())
+  if (!handout_path.isEmpty()) {
     save_lesson_sheet(lesson, nines::report::make_handout(lesson, language), handout_path,
                       nines::report::kHandout);
+  }
   if (!notes_path.isEmpty()) {
     save_lesson_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
                       notes_path, nines::report::kTeacherNotes);

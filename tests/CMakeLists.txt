@@ -275,7 +275,7 @@ set_tests_properties(fit_against_r PROPERTIES LABELS software)
 # Every command that the manual shows.
 script_test(manual manual/commands_test.py
   ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/studies ${PROJECT_BINARY_DIR}/gui)
-set_tests_properties(manual PROPERTIES LABELS install COST 100)
+set_tests_properties(manual PROPERTIES LABELS "install;slow" COST 100)
 script_test(workflow manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
 set_tests_properties(workflow PROPERTIES LABELS "install;slow")
@@ -327,7 +327,7 @@ if(NINES_GUI)
     gui.ConfigurationReview
     PROPERTIES LABELS "gui;unsanitized" COST 100)
   add_label(slow gui.DesignReview gui.Keyboard gui.LessonCitations gui.PurchasePlanning
-    gui.PurchaseWalkthrough gui.Rendering)
+    gui.PurchaseWalkthrough gui.Rendering gui.UnderX)
 
   add_dependencies(report_tests nines nines-figures)
 

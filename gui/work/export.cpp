@@ -66,9 +66,11 @@ void simulate_and_export_charts(const QString& path, const QString& folder, cons
     }
     for (const Chart& chart :
          report::make_result_charts(*loaded.topology, result, ui_language(), s)) {
-      for (const char* extension : {".png", ".svg", ".pdf", ".csv"})
-        check(chart_files.emplace_back(prefix + to_qstring(chart.file_stem) + extension, chart)
-                  .first);
+      for (const char* extension : {".png", ".svg", ".pdf", ".csv"}) {
+        const QString file = prefix + to_qstring(chart.file_stem) + extension;
+        check(file);
+        chart_files.emplace_back(file, chart);
+      }
     }
   }
   for (const auto& [file, chart] : chart_files) save_chart(chart, theme, file);

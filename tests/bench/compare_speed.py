@@ -23,8 +23,8 @@ def children_cpu_s() -> float:
 def simulate(programs: list[str], topology: pathlib.Path, runs: list[int]) -> list[float]:
     """Runs the programs at once, each for its number of years. Returns the CPU seconds of each."""
     # Any time limit turns off the check for rare causes, which would follow the runs.
-    arguments = ["run", str(topology), "--horizon", "1y", "--threads", "1", "--no-rare-events", "--json",
-                 "--time-limit", "1h"]
+    arguments = ["run", str(topology), "--horizon", "1y", "--threads", "1", "--no-rare-events",
+                 "--json", "--time-limit", "1h"]
     processes = [subprocess.Popen([program, *arguments, "--runs", str(count)],
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
                  for program, count in zip(programs, runs)]

@@ -197,8 +197,8 @@ class Package(InFolder):
 
     def test_rows_keep_their_places_without_pandas(self):
         with unittest.mock.patch.dict(sys.modules, pandas=None):
-            results = nines.Study(self.pair, [[60], [math.nan], [-1], [60]], columns=[MTTR + " (s)"],
-                                  method="solve").run()
+            results = nines.Study(self.pair, [[60], [math.nan], [-1], [60]],
+                                  columns=[MTTR + " (s)"], method="solve").run()
         self.assertIs(type(results), dict)
         self.assertEqual(list(map(bool, results["problem"])), [False, True, True, False])
         self.assertAlmostEqual(results["shop.unavailability"][3] * (1 + 864e4 / 60) ** 2, 1)

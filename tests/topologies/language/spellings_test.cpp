@@ -78,8 +78,10 @@ TEST(Spellings, OldScriptedFaultsMeanTheSame) {
            {"component: a, at: 2d, every: 30d, phase: 1h",
             "of: a, when: {first: 2d, every: 30d, phase: 1h}"},
            {"of: a, when: {every: 7d, day: sat}", "of: a, when: {every: 7d, days: sat}"}}) {
-    const std::string text = base + "  - {" + old + ", for: 1h}\n";
-    EXPECT_EQ(hash_of(text), hash_of(base + "  - {" + current + ", for: 1h}\n")) << old;
+    const auto with_fault = [&](const std::string& keys) {
+      return fmt::format("{}  - {{{}, for: 1h}}\n", base, keys);
+    };
+    EXPECT_EQ(hash_of(with_fault(old)), hash_of(with_fault(current))) << old;
   }
   EXPECT_FALSE(
       load_topology("test.yaml", base + "  - {of: a, at: 1d, when: {at: 2d}, for: 1h}\n", {})
