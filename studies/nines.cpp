@@ -58,6 +58,10 @@ Results Simulation::run(const Options& options) const {
     results.figures[named.service_or_group][named.measure] = {
         named.estimate.value, named.estimate.low, named.estimate.high};
   }
+  for (const NamedVerdict& named : verdicts_of(result.estimates)) {
+    results.verdicts[named.key] = key_of(named.verdict());
+    if (named.verdict() != Verdict::met) results.reasons[named.key] = key_of(named.reason);
+  }
   return results;
 }
 

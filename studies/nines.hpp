@@ -24,6 +24,9 @@ class [[gnu::visibility("default")]] Results {
   /// are those of `nines run --csv`, such as "availability" and "downtime_per_year_s".
   std::map<std::string, std::map<std::string, Range>> figures;
   std::uint64_t runs = 0;
+  /// "met", "missed" or "not_shown" by objective and rule, with the keys of `nines run --json`.
+  std::map<std::string, std::string> verdicts;
+  std::map<std::string, std::string> reasons;  ///< for those that are not met
 
   /// Returns one estimate. Throws std::out_of_range, listing the valid names, if it does not exist.
   const Range& at(const std::string& subject, const std::string& figure) const;

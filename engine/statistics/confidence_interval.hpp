@@ -4,6 +4,7 @@
 // and censored_times.hpp summarise distributions.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <optional>
@@ -29,6 +30,9 @@ Estimate map_decreasing(const Estimate& e, Function f) {
 
 inline Estimate scaled(const Estimate& e, double factor) {
   return map_increasing(e, [factor](double x) { return x * factor; });
+}
+inline Estimate larger_of(const Estimate& a, const Estimate& b) {
+  return {std::max(a.value, b.value), std::max(a.low, b.low), std::max(a.high, b.high)};
 }
 
 /// Sums, sums of squares and the cross product of a pair (x, y) over runs. Runs in which both are 0

@@ -15,6 +15,7 @@
 #include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
@@ -454,8 +455,8 @@ class SideBySideLayout {
         if (a.kind != b.kind || a.subject != b.subject || a.is_slo() || !a.subject.empty())
           continue;
         add_text_row(to_qstring(report::objective_label(i18n, a)),
-                     {to_qstring(report::short_verdict_text(i18n, a)),
-                      to_qstring(report::short_verdict_text(i18n, b))},
+                     {to_qstring(report::verdict_text(i18n, designs_[0].result->estimates, a)),
+                      to_qstring(report::verdict_text(i18n, designs_[1].result->estimates, b))},
                      FontSize::large);
       }
     }

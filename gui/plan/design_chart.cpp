@@ -47,11 +47,9 @@ void add_design_marker(PaintedPage& page, const PurchaseReportFormatter& formatt
                        const CandidateDesign& design, const QRectF& box) {
   const Theme& theme = page.theme();
   const bool is_chosen = &design == formatter.best_design() && formatter.has_conclusive_choice();
-  const bool misses = design.compliance == ObjectiveCompliance::misses;
+  const bool misses = design.verdict() == Verdict::missed;
   const QColor color = is_chosen ? theme.accent : misses ? theme.bad : theme.muted_text;
-  const QBrush fill = design.compliance == ObjectiveCompliance::meets && !design.is_not_shown()
-                          ? QBrush(color)
-                          : QBrush();
+  const QBrush fill = design.verdict() == Verdict::met ? QBrush(color) : QBrush();
   page.add_custom_drawing(box, [=](QPainter& painter) {
     const QPointF center = box.center();
     painter.setPen(QPen(color, 2));

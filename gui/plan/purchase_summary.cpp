@@ -13,6 +13,7 @@
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::gui {
 namespace {
@@ -32,17 +33,17 @@ QString format_objective_compliance(const PurchaseReportFormatter& formatter,
   if (!design.has_estimates() || !has_objectives(design) ||
       (&design == formatter.best_design() && formatter.has_conclusive_choice()))
     return short_design_verdict(formatter, design).text;
-  if (design.is_not_shown()) return Planning::tr("Not shown: an objective rests on an assumption");
-  if (const auto* const missed = find_objective_missed_on_some_event(design.assessment.estimates)) {
-    return to_qstring(report::objective_label(formatter.i18n, *missed) + ": " +
-                      report::event_verdict_text(formatter.i18n, *missed->event_verdict));
+  if (design.verdict() == Verdict::met) return Planning::tr("Meets the objectives");
+  if (design.verdict() == Verdict::not_shown &&
+      design.assessment.status == DesignStatus::costs_more)
+    return Planning::tr("Costs more, so it was not tested against the objectives in full");
+  for (const report::SummaryLine& line :
+       report::unmet_lines(formatter.i18n, design.assessment.estimates)) {
+    if (line.tone == report::tone_of(design.verdict()))
+      return to_qstring(line.label + ": " + line.text);
   }
-  if (design.compliance == ObjectiveCompliance::meets) return Planning::tr("Meets the objectives");
-  if (design.compliance == ObjectiveCompliance::inconclusive) {
-    return design.assessment.verdict == DesignVerdict::costs_more
-               ? Planning::tr("Costs more, so it was not tested against the objectives in full")
-               : Planning::tr("Inconclusive: too close to an objective");
-  }
+  if (design.verdict() == Verdict::not_shown)
+    return Planning::tr("Inconclusive: too close to an objective");
   QStringList missed;
   for (const std::string& objective :
        report::purchase::describe_missed_objectives(formatter, design))
@@ -105,8 +106,8 @@ std::vector<std::size_t> rank_designs(const PurchaseAnalysis& purchase) {
   sort_stably(ranking, {}, [&](std::size_t i) {
     const CandidateDesign& design = purchase.designs[i];
     return std::tuple(i != purchase.chosen_or_closest_design_index, !design.has_estimates(),
-                      design.compliance == ObjectiveCompliance::misses,
-                      design.compliance != ObjectiveCompliance::meets, design.costs.total.value);
+                      design.verdict() == Verdict::missed, design.verdict() != Verdict::met,
+                      design.costs.total.value);
   });
   return ranking;
 }
@@ -118,14 +119,11 @@ DesignVerdictText short_design_verdict(const PurchaseReportFormatter& formatter,
   if (!design.has_estimates()) return {Planning::tr("Not simulated"), &Theme::muted_text};
   if (&design == formatter.best_design() && formatter.has_conclusive_choice())
     return {Planning::tr("Recommended"), &Theme::good};
-  if (design.compliance == ObjectiveCompliance::misses)
-    return {Planning::tr("Misses"), &Theme::bad};
-  if (design.is_not_shown()) return {Planning::tr("Not shown"), &Theme::warning};
-  if (find_objective_missed_on_some_event(design.assessment.estimates) != nullptr)
-    return {Planning::tr("Misses on a rare event"), &Theme::warning};
-  if (design.compliance == ObjectiveCompliance::meets && has_objectives(design))
-    return {Planning::tr("Meets")};
-  if (design.assessment.verdict == DesignVerdict::costs_more) return {Planning::tr("Costs more")};
+  if (design.verdict() == Verdict::missed) return {Planning::tr("Misses"), &Theme::bad};
+  if (design.assessment.status == DesignStatus::not_shown)
+    return {Planning::tr("Not shown"), &Theme::warning};
+  if (design.verdict() == Verdict::met && has_objectives(design)) return {Planning::tr("Meets")};
+  if (design.assessment.status == DesignStatus::costs_more) return {Planning::tr("Costs more")};
   return {Planning::tr("Inconclusive"), &Theme::muted_text};
 }
 

@@ -10,6 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "gui/results/stat_panels.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 #include "topologies/editing/changes/differences.hpp"
 
 namespace nines::gui {
@@ -128,6 +129,33 @@ double add_caveat(PaintedPage& page, double y, const Topology& topology,
   return std::max(text.bottom(), add_button_row(page, start, std::move(buttons))) + 4;
 }
 
+/// Adds the objectives and rules that are not met, and that the panels of this service do not show.
+/// Returns the bottom y.
+double add_other_unmet_lines(PaintedPage& page, double y,
+                             const DisplayedSimulationResult& snapshot) {
+  constexpr std::size_t kMaxLines = 8;
+  const report::Localiser i18n(ui_language());
+  Assessment others = snapshot.report().estimates;
+  const ServiceEstimates& shown = snapshot.service_estimates();
+  const std::string service =
+      others.services[shown.parent_service_index.value_or(snapshot.service_index)].name;
+  std::erase_if(others.objectives, [&](const ObjectiveEstimate& o) {
+    const auto is_own_version = [&](const Objective& own) {
+      return own.kind == o.kind && own.subject == service;
+    };
+    const auto own = std::ranges::find_if(snapshot.report().estimates.objectives, is_own_version);
+    const bool is_in_panel =
+        own == snapshot.report().estimates.objectives.end() || verdict_of(*own) >= verdict_of(o);
+    return o.kind == ObjectiveKind::experiments || o.subject == service ||
+           (o.subject.empty() && is_in_panel);
+  });
+  const report::SummaryLines all = report::unmet_lines(i18n, others);
+  report::SummaryLines lines(all.begin(), all.begin() + std::ssize(first_n(all, kMaxLines)));
+  if (all.size() > kMaxLines) lines.back().text += i18n("; and {} more", all.size() - kMaxLines);
+  if (lines.empty()) return y;
+  return add_labelled_lines(page, {0, y, page.width()}, lines, FontSize::large) + kSpacing;
+}
+
 void add_summary_lines(PaintedPage& page, double y, const report::RunSummaryText& summary) {
   page.add_horizontal_rule({0, y}, page.width());
   y = page.add_text(Results::tr("Details"), {FontSize::heading}, {0, y + 2 * kSpacing},
@@ -149,9 +177,13 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
   const Topology& topology = *snapshot.diagram_content.topology;
   const report::ServiceHeadline headline =
       report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
-  double y = add_stat_panels(page, add_headline_sentence(page, headline), snapshot.key_figures(),
-                             &remedies) +
-             kSpacing;
+  double y = add_headline_sentence(page, headline);
+  if (snapshot.summary() != nullptr) y = add_other_unmet_lines(page, y, snapshot);
+  y = add_stat_panels(page, y, snapshot.key_figures(), &remedies) + kSpacing;
+  const report::SummaryLines acceptance =
+      report::acceptance_lines(report::Localiser(ui_language()), snapshot.report().estimates);
+  if (snapshot.summary() != nullptr && !acceptance.empty())
+    y = add_labelled_lines(page, {0, y, page.width()}, acceptance, FontSize::body);
   std::optional<report::Remedy> cause_remedy = headline.main_cause_remedy;
   for (report::SummaryLine line : caveats_of(snapshot)) {
     line.text += spof_reason_text(topology, line);

@@ -6,6 +6,7 @@
 
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::gui {
 namespace {
@@ -75,15 +76,17 @@ double add_figure(PaintedPage& page, PageColumn column, const report::KeyFigure&
 /// Adds the objective and, beside it if there is room, its outcome. Returns the bottom y.
 double add_verdict(PaintedPage& page, PageColumn column, const report::ObjectiveVerdict& verdict) {
   constexpr double kIndent = 28.0;
-  const Glyph glyph = verdict.tone == report::SummaryTone::bad ? Glyph::cross : Glyph::check;
-  page.add_glyph(verdict.is_shown ? glyph : Glyph::warning, {column.x, column.y + 2, 20, 20},
-                 tone_color(verdict.tone));
+  const report::SummaryTone tone = report::tone_of(verdict.verdict);
+  const Glyph glyph = verdict.verdict == Verdict::met      ? Glyph::check
+                      : verdict.verdict == Verdict::missed ? Glyph::cross
+                                                           : Glyph::warning;
+  page.add_glyph(glyph, {column.x, column.y + 2, 20, 20}, tone_color(tone));
   const double width = column.width - kIndent;
   const QRectF objective = page.add_text(to_qstring(verdict.objective_text),
                                          {FontSize::large, &Theme::text, FontWeight::bold},
                                          {column.x + kIndent, column.y}, width);
   const QString outcome = to_qstring(verdict.outcome_text);
-  const PaintedPage::TextStyle style{FontSize::large, tone_color(verdict.tone)};
+  const PaintedPage::TextStyle style{FontSize::large, tone_color(tone)};
   const bool is_beside =
       objective.width() + kSpacing + PaintedPage::text_width(outcome, style) <= width;
   return page

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <string>
@@ -322,10 +323,10 @@ struct CompiledGroup {
     MeasureId lost_writes = kNone<MeasureId>;  ///< acknowledged writes; kNone: not tracked
     MeasureId data_losses = kNone<MeasureId>;  ///< losses of all replicas; kNone: cannot happen
     std::vector<WriteSource> writes = {};
-    /// Losses of all replicas that no backup survives, which violate any RPO; kNone: cannot happen.
+    /// Losses of all replicas that no backup survives, which miss any RTO and RPO; kNone: cannot
+    /// happen.
     MeasureId unrecoverable_losses = kNone<MeasureId>;
     SignalId has_data = kNone<SignalId>;  ///< false while all replicas are lost; kNone: never
-    bool unbounded_loss = false;          ///< a total loss can take every write ever made
     /// Counters of writes, of which `share` will be lost, and so counts as lost when a run ends.
     struct DoomedWrites {
       FluidId writes{};
@@ -359,6 +360,19 @@ struct CompiledGroup {
   /// True if the group only stores the replicas or backups of other groups. Those groups decide
   /// whether the loss of its data is permanent.
   bool only_stores_copies = false;
+  double offered_writes_per_s = 0.0;
+  double lifetime_s = 0.0;  ///< `costs.lifetime`
+  /// Returns what a permanent loss destroys. The writes since the start of the run would depend on
+  /// its length. Without a workload, losses are counted at one write a second.
+  double writes_of_lifetime() const {
+    return (offered_writes_per_s > 0 ? offered_writes_per_s : 1.0) * lifetime_s;
+  }
+  /// Only permanent losses can count a write twice.
+  double most_lost_writes_per_s() const {
+    const bool can_lose_all =
+        replication_measures && replication_measures->unrecoverable_losses != kNone<MeasureId>;
+    return can_lose_all ? offered_writes_per_s : std::numeric_limits<double>::infinity();
+  }
   /// Components outside the group whose failures act through its mechanisms: the storage of its
   /// members, and the arbiter of its lease.
   std::vector<ComponentId> suppliers;

@@ -49,9 +49,15 @@ std::optional<Objective> Objectives::find(ObjectiveKind kind, const std::string&
   }
   if (!target) return std::nullopt;
   Objective objective{kind, *target, service};
-  if (objective.is_slo()) objective.window_s = window_s;
+  if (objective.is_slo()) {
+    objective.window_s = window_s;
+    objective.required_share =
+        required_share_for_slos.value_or(window_s ? kDefaultRequiredShare : 0.0);
+  } else if (objective.is_rto_or_rpo()) {
+    objective.required_share = required_share_for_others;
+    objective.covers = covers;
+  }
   if (kind == ObjectiveKind::availability) objective.service_hours = service_hours;
-  objective.must_cover_events = covers && objective.is_rto_or_rpo();
   return objective;
 }
 

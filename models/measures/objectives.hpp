@@ -26,13 +26,25 @@ enum class ObjectiveKind : std::uint8_t {
 /// Returns the identifier in JSON and CSV, such as "rto_s".
 const char* key_of(ObjectiveKind kind);
 
+/// The names in `objectives.covers`. Each may be a pattern.
+struct EventNames {
+  std::vector<std::string> only = {};  ///< empty: all events
+  std::vector<std::string> except = {};
+
+  bool is_all() const { return only.empty() && except.empty(); }
+  bool operator==(const EventNames&) const = default;
+};
+
+inline constexpr double kDefaultRequiredShare = 0.9;
+
 struct Objective {
   ObjectiveKind kind = ObjectiveKind::availability;
   double target = 0.0;       ///< seconds or writes for an RTO or RPO; otherwise a share
   std::string subject = {};  ///< the service, or the group of an experiment; empty: all services
   std::optional<double> window_s = {};  ///< only for an SLO; nullopt: a run is judged as a whole
   std::shared_ptr<const ServiceHours> service_hours = {};  ///< only for availability; null: all
-  bool must_cover_events = false;  ///< an RTO or RPO that no single event may miss, however rare
+  double required_share = 0.0;  ///< of the years, runs or windows; 0: only the mean counts
+  EventNames covers = {};       ///< only for an RTO or RPO
 
   /// True for an availability or request objective, which has an error budget.
   bool is_slo() const {
@@ -66,15 +78,6 @@ struct ServiceObjectives {
   bool operator==(const ServiceObjectives&) const = default;
 };
 
-/// The names in `objectives.covers`. Each may be a pattern.
-struct EventNames {
-  std::vector<std::string> only = {};  ///< empty: all events
-  std::vector<std::string> except = {};
-
-  bool is_all() const { return only.empty() && except.empty(); }
-  bool operator==(const EventNames&) const = default;
-};
-
 /// The events that count against the RTO and RPO. An outage or loss belongs to the event that
 /// starts it.
 struct CoveredEvents {
@@ -94,9 +97,13 @@ struct Objectives {
   std::optional<double> rpo_s = {};       ///< the highest age of a lost write
   std::optional<double> window_s = {};    ///< see `Objective`
   std::shared_ptr<const ServiceHours> service_hours = {};
-  std::optional<EventNames> covers = {};
+  EventNames covers = {};
   std::optional<double> durability = {};  ///< the probability of a year without a permanent loss
+  /// The share of the years or windows that must meet each SLO. By default, only windows need one.
+  std::optional<double> required_share_for_slos = {};
+  double required_share_for_others = kDefaultRequiredShare;  ///< RTO, RPO and experiments
 
+  void require_share(double share) { required_share_for_slos = required_share_for_others = share; }
   ServiceObjectives overrides_of(const std::string& service) const;
   ServiceObjectives for_service(const std::string& service) const {
     return overrides_of(service).with_defaults(defaults);

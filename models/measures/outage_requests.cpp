@@ -57,9 +57,21 @@ void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
   }
 }
 
+void OutageObserver::add_failed_requests_in_service_hours(std::size_t service, double until_s) {
+  const RequestRatesAndTotals& requests = request_states_[service];
+  const double failed_s = requests.failed_in_hours / requests.offered_in_hours *
+                          time_in_service_hours_s(measurement_start_s_, until_s);
+  const double excess_s = failed_s - outage_states_[service].service_hours_downtime_s;
+  if (excess_s > 0)
+    summary_->services[service].extra_measure_sums[kFailedRequestsInServiceHours][0].add(excess_s,
+                                                                                         0.0);
+}
+
 void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) {
   cause_finder_.on_reward(snapshot, measure);
   if (!in_measurement_window_) return;
+  for (auto [it, end] = services_by_permanent_loss_.equal_range(measure); it != end; ++it)
+    count_permanent_loss(snapshot, it->second);
   for (const std::uint32_t i : services_with_in_flight_failures_) {
     for (const CompiledService::InFlightFailures& failures : services_[i].in_flight_failures) {
       if (failures.requests != measure) continue;

@@ -54,6 +54,10 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
     if (representatives_.back() != i) continue;
     recorded_services_.push_back(representatives_.back());
     service_of_signal_[index(services[i].available)] = static_cast<std::int32_t>(i);
+    for (const MeasureId loss : services[i].permanent_losses) {
+      services_by_permanent_loss_.emplace(loss, representatives_.back());
+      permanent_losses_[representatives_.back()];
+    }
     if (!services[i].has_load) continue;
     if (!services[i].in_flight_failures.empty())
       services_with_in_flight_failures_.push_back(static_cast<std::uint32_t>(i));
@@ -107,6 +111,7 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
   run_index_ = run;
   in_measurement_window_ = true;
   services_over_rto_.clear();
+  for (auto& [service, losses] : permanent_losses_) losses = {};
   open_outage_starts_s_.clear();
   measurement_start_s_ = snapshot.time_s;
   availability_violations_.start_run(measurement_start_s_);
@@ -428,6 +433,15 @@ void OutageObserver::mark_over_rto(std::size_t service, double outage_start_s) {
   if (std::ranges::count(services_over_rto_, service) == 0) services_over_rto_.push_back(service);
 }
 
+/// A service that is up again without its data has not recovered.
+void OutageObserver::count_permanent_loss(const ObserverRunView& snapshot, std::uint32_t service) {
+  PermanentLosses& losses = permanent_losses_.at(service);
+  losses.groups += 1.0;
+  if (std::exchange(losses.latest_s, snapshot.time_s) != snapshot.time_s) losses.instants += 1.0;
+  if (objectives_[service].rto_s && covered_events_.contains(snapshot.root_cause))
+    mark_over_rto(service, snapshot.time_s);
+}
+
 void OutageObserver::count_violation(std::size_t service, ViolationKind violation) {
   if (!counts_violations_per_service_) return;
   summary_->services[service]
@@ -472,6 +486,7 @@ bool OutageObserver::violates_slo_only_by_failed_requests(double until_s) {
         options_.objectives.service_hours ? requests.offered_in_hours : requests.offered;
     const double failed =
         options_.objectives.service_hours ? requests.failed_in_hours : requests.failed;
+    if (options_.objectives.service_hours) add_failed_requests_in_service_hours(i, until_s);
     if (failed <= error_budget_of(*target, offered) || !meets_availability(i, until_s)) continue;
     count_violation(i, ViolationKind::availability_by_requests);
     any = true;
@@ -584,6 +599,11 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
   }
   forget_down_services(snapshot);
   for (const std::uint32_t i : services_with_load_) flush_request_totals(snapshot.time_s, i);
+  for (const auto& [service, losses] : permanent_losses_) {
+    if (losses.instants == 0) continue;
+    summary.services[service].extra_measure_sums[kPermanentLossInstants][0].add(losses.instants,
+                                                                                losses.groups);
+  }
   count_violation(0, ViolationKind::runs_checked);
   check_served_share_objectives();
   if (slo_windows_) record_breached_windows(horizon_s);

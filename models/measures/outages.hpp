@@ -202,6 +202,12 @@ struct RunsSummary final : BlockSummary {
   void merge(const RunsSummary& other);
 };
 
+/// Key in `extra_measure_sums`. `x` counts the instants at which a service lost data for good, and
+/// `y` the groups that lost it.
+inline constexpr const char* kPermanentLossInstants = "permanent_loss_instants";
+/// Likewise: the time in service hours that failed requests equal, beyond the downtime.
+inline constexpr const char* kFailedRequestsInServiceHours = "failed_requests_in_service_hours";
+
 /// Records the outages and failed requests of all services, over many runs.
 class OutageObserver final : public Observer {
  public:
@@ -297,6 +303,8 @@ class OutageObserver final : public Observer {
   void record_breached_windows(double horizon_s);
   bool violates_slo_only_by_failed_requests(double until_s);
   double time_in_service_hours_s(double from_s, double to_s) const;
+  void count_permanent_loss(const ObserverRunView& snapshot, std::uint32_t service);
+  void add_failed_requests_in_service_hours(std::size_t service, double until_s);
   void add_downtime_to_periods(std::size_t service, double until_s);
   void check_availability_per_period(std::size_t service, double until_s);
   void begin_attribution(const ObserverRunView&, std::size_t service);
@@ -354,6 +362,11 @@ class OutageObserver final : public Observer {
   ViolatedPeriodSet rto_violations_;  ///< periods in which an outage longer than the RTO began
   std::optional<SloWindows> slo_windows_;
   std::vector<std::size_t> services_over_rto_;
+  std::multimap<MeasureId, std::uint32_t> services_by_permanent_loss_;
+  struct PermanentLosses {
+    double latest_s = -1.0, instants = 0.0, groups = 0.0;
+  };
+  std::map<std::uint32_t, PermanentLosses> permanent_losses_;  ///< by service, in this run
   CoveredEvents covered_events_;
   std::vector<bool> is_outage_covered_;  ///< by service, for its latest outage
   /// Start times of outages open at the horizon, by service.

@@ -45,13 +45,15 @@ double WriteRateHistory::recovery_point_s(double lost_write_count, double t_s) c
   double end_s = t_s;
   while (it->writes_per_s == 0 && it != rate_changes_.begin()) end_s = (it--)->t_s;
   const double last_s = end_s;
+  const double last_per_s = it->writes_per_s;  // stands for the rate before the run
   for (double remaining = lost_write_count;; --it) {
     const double written = it->writes_per_s * (end_s - it->t_s);
     if (written >= remaining && it->writes_per_s > 0)
       return last_s - (end_s - remaining / it->writes_per_s);
     remaining -= written;
     end_s = it->t_s;
-    if (it == rate_changes_.begin()) return last_s - end_s;
+    if (it == rate_changes_.begin())
+      return last_s - end_s + (last_per_s > 0 ? remaining / last_per_s : 0.0);
   }
 }
 

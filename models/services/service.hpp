@@ -148,6 +148,7 @@ struct CompiledService {
   std::shared_ptr<const std::vector<const CompiledComponent*>> hosted_or_scaled_components = {};
   std::vector<std::size_t> group_indices =
       {};  ///< indices into `System::groups` of the groups it uses
+  std::vector<MeasureId> permanent_losses = {};  ///< of those groups
 };
 
 using CouldServeSignals = std::map<const CompiledGroup*, std::vector<SignalId>, GroupNameLess>;

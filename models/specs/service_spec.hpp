@@ -51,6 +51,7 @@ struct ObjectivesSpec : MapSpec {
   FlagField no_spof = key("no_spof");
   Field<double> budget = key("budget");
   Field<double> window_s = key("window");
+  Field<double> met_in = key("met_in");
   MapField<WeeklyWindowSpec> service_hours = key("service_hours");
   MapField<WeeklyWindowSpec> maintenance = key("maintenance");
 };

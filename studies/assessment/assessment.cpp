@@ -4,10 +4,13 @@
 #include <set>
 
 #include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
 #include "studies/assessment/typical_values.hpp"
 #include "studies/assessment/unseen_causes.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 #include "studies/estimate/undersampled.hpp"
+#include "studies/exact/exact.hpp"
 #include "studies/incidents/table.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
@@ -92,6 +95,20 @@ void check_invariants(const SimulatedDesign& design, const Assessment& assessmen
   if (assessment.costs) check_interval(assessment.costs->total, "cost");
 }
 
+ServiceEstimates figures_for_objectives(const ExactService& exact, const CompiledService& service) {
+  const auto exactly = [](double value) { return Estimate{value, value, value}; };
+  ServiceEstimates figures;
+  figures.name = exact.name;
+  figures.parent_service_index = exact.parent_service;
+  figures.unavailability = exactly(exact.unavailability);
+  figures.failed_requests_count_against_slo = service.failed_requests_count_against_slo;
+  if (!exact.load) return figures;
+  figures.request_availability = exactly(1.0 - exact.load->unserved_fraction);
+  figures.degraded_per_year_s = exactly(exact.load->degraded_fraction * kYear_s);
+  figures.can_fail_requests_in_flight = exact.load->fails_requests_in_flight;
+  return figures;
+}
+
 }  // namespace
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
@@ -106,8 +123,8 @@ Assessment assess(const SimulatedDesign& design, EstimateDetail detail) {
   }
   if (outcome.summary.runs == 0) return assessment;
   add_rare_cause_warnings(design, assessment);
-  if (samples_rare_events(campaign.sampling))
-    withhold_slos_within_undersampling_margin(campaign.measure_options.objectives, assessment);
+  withhold_slos_within_undersampling_margin(campaign.measure_options.objectives, assessment);
+  limit_lost_writes_to_all_writes(system, assessment);
   if (assessment.costs) widen_total_for_its_parts(*assessment.costs);
   if (topology != nullptr && typical) {
     add_typical_values(*topology,
@@ -143,12 +160,16 @@ void add_lifetimes(const System& system, const Campaign& lives, const RunsSummar
 
 Estimates interim_estimates(const System& system, const Campaign& campaign,
                             const CampaignOutcome& outcome, EstimateDetail detail) {
-  return estimate(system, campaign, outcome, detail);
+  Estimates estimates = estimate(system, campaign, outcome, detail);
+  limit_lost_writes_to_all_writes(system, estimates);
+  return estimates;
 }
 
 Estimates interim_estimates(const System& system, const Campaign& campaign,
                             const RunsSummary& plain_runs, EstimateDetail detail) {
-  return estimate(system, campaign, plain_runs, detail);
+  Estimates estimates = estimate(system, campaign, plain_runs, detail);
+  limit_lost_writes_to_all_writes(system, estimates);
+  return estimates;
 }
 
 std::pair<Estimates, Estimates> interim_estimates_by_sampler(const System& system,
@@ -167,27 +188,80 @@ bool may_lack_rare_causes(const Assessment& assessment) {
          std::ranges::any_of(assessment.groups, may_lack_losses);
 }
 
-const ObjectiveEstimate* find_objective_missed_on_some_event(const Estimates& estimates) {
-  const auto found = std::ranges::find_if(estimates.objectives, is_missed_on_some_event);
-  return found == estimates.objectives.end() ? nullptr : &*found;
+Assessment assess_solution(const Topology& topology, const System& system,
+                           const ExactSolution& solution) {
+  Assessment assessment;
+  for (std::size_t s = 0; s < solution.services.size(); ++s)
+    assessment.services.push_back(figures_for_objectives(solution.services[s], system.services[s]));
+  assessment.rules = judge_rules(topology);
+  for (Assumption& assumption : find_assumptions(topology))
+    assessment.assumption_effects.assumptions.push_back({std::move(assumption)});
+  const AssumptionEffects& effects = assessment.assumption_effects;
+  const Campaign campaign = default_campaign(topology);
+  const auto add = [&](const std::optional<Objective>& objective) {
+    if (!objective) return;
+    ObjectiveEstimate& o =
+        assessment.objectives.emplace_back(ObjectiveEstimate{*objective, {0.0, 0.0, 1.0}});
+    // The steady state has only means, and knows no calendar.
+    if (!o.service_hours) evaluate_objective_means(campaign, assessment.services, o);
+    o.is_computed = o.share_used && o.required_share == 0;
+    o.has_unchecked_assumptions = effects.are_unchecked_for(o);
+    o.has_unsimulated_violations = std::ranges::any_of(
+        effects.assumptions, [&](const Assumption& a) { return hides_violations_of(a, o); });
+  };
+  using enum ObjectiveKind;
+  for (const ObjectiveKind kind : {availability, requests, rto, rpo_writes, rpo_time, durability})
+    add(topology.objectives.find(kind));
+  for (const auto& [service, own] : topology.objectives.overrides) {
+    for (const ObjectiveKind kind : {availability, requests, rto})
+      add(topology.objectives.find(kind, service));
+  }
+  return assessment;
 }
 
-const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment) {
-  const std::vector<ObjectiveEstimate>& all = assessment.objectives;
-  const auto found = std::ranges::find_if(all, [](const auto& o) { return !is_shown(o); });
-  return found == all.end() ? nullptr : &*found;
+std::vector<NamedVerdict> verdicts_of(const Assessment& assessment) {
+  std::vector<NamedVerdict> verdicts;
+  for (const ObjectiveEstimate& o : assessment.objectives)
+    verdicts.push_back({key_with_subject(o), judge(o)});
+  for (const RuleVerdict& rule : assessment.rules)
+    verdicts.push_back({key_of(rule.rule), rule.reason()});
+  return verdicts;
+}
+
+Verdict verdict_of(const Assessment& assessment) {
+  Verdict worst = Verdict::met;
+  for (const NamedVerdict& named : verdicts_of(assessment))
+    worst = std::max(worst, named.verdict());
+  return worst;
+}
+
+std::vector<const ObjectiveEstimate*> unmet_objectives(const Estimates& estimates) {
+  std::vector<const ObjectiveEstimate*> unmet;
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    const auto explains_it = [&](const ObjectiveEstimate& own) {
+      return own.kind == o.kind && !own.subject.empty() && verdict_of(own) >= verdict_of(o);
+    };
+    if (verdict_of(o) != Verdict::met &&
+        !(o.subject.empty() && std::ranges::any_of(estimates.objectives, explains_it)))
+      unmet.push_back(&o);
+  }
+  return unmet;
+}
+
+std::vector<NamedEstimate> verdict_rows(const Assessment& assessment) {
+  std::vector<NamedEstimate> rows;
+  for (const NamedVerdict& named : verdicts_of(assessment)) {
+    const double is_met = named.verdict() == Verdict::met ? 1.0 : 0.0;
+    const double may_be_met = named.verdict() == Verdict::missed ? 0.0 : 1.0;
+    rows.push_back({"", "shown:" + named.key, {is_met, is_met, may_be_met}});
+  }
+  return rows;
 }
 
 std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
   std::vector<NamedEstimate> rows =
       assessment.exact_figures.empty() ? flatten_estimates(assessment) : assessment.exact_figures;
-  for (const ObjectiveEstimate& o : assessment.objectives) {
-    const double shown = is_shown(o) && !is_failing_status(objective_status(o)) ? 1.0 : 0.0;
-    rows.push_back({"", "shown:" + key_with_subject(o), {shown, shown, shown}});
-    if (!o.event_verdict) continue;
-    const double met = o.event_verdict->status == EventVerdict::Status::met ? shown : 0.0;
-    rows.push_back({"", "shown:each_event:" + key_with_subject(o), {met, met, met}});
-  }
+  append(rows, verdict_rows(assessment));
   const AssumptionEffects& effects = assessment.assumption_effects;
   std::set<std::string> keys;
   for (const Assumption& a : effects.assumptions) {
@@ -199,10 +273,6 @@ std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment) {
   }
   for (const std::string& key : keys) rows.push_back({"", key, {1.0, 1.0, 1.0}});
   for (const Fill& fill : assessment.fill) add_fill_rows(fill, rows);
-  for (const RuleVerdict& rule : assessment.rules) {
-    const double met = rule.is_met ? 1.0 : 0.0;
-    rows.push_back({"", fmt::format("shown:{}", key_of(rule.rule)), {met, met, met}});
-  }
   for (const TypicalServiceFigures& s : effects.services) {
     rows.push_back({s.service, "typical:downtime_per_year_s", {s.downtime_s.typical, 0.0, kNever}});
     if (s.lost_writes.typical > 0) {

@@ -18,6 +18,7 @@
 
 namespace nines {
 
+struct ExactSolution;
 struct SingleEvents;
 
 struct Assessment : Estimates {
@@ -49,6 +50,10 @@ struct SimulatedDesign {
 
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail = EstimateDetail::all);
 
+/// Judges the objectives and rules by the steady state. The result has no other figures.
+Assessment assess_solution(const Topology& topology, const System& system,
+                           const ExactSolution& solution);
+
 /// Takes the mean life of each service that is never repaired from `runs`, which end at the first
 /// outage. Takes its reliability too, if `lives` has the horizon of the assessment.
 void add_lifetimes(const System& system, const Campaign& lives, const RunsSummary& runs,
@@ -70,14 +75,23 @@ std::pair<Estimates, Estimates> interim_estimates_by_sampler(const System& syste
 /// True if a confidence interval of a top-level service or a group may be too narrow.
 bool may_lack_rare_causes(const Assessment& assessment);
 
-/// Returns an RTO or RPO that a single event misses, or null.
-const ObjectiveEstimate* find_objective_missed_on_some_event(const Estimates& estimates);
+struct NamedVerdict {
+  std::string key;  ///< of the objective or rule: "rto_s:shop", "no_spof"
+  VerdictReason reason = VerdictReason::none;
 
-/// Returns an objective that passes but is not shown to be met, or null.
-const ObjectiveEstimate* find_objective_not_shown(const Assessment& assessment);
+  Verdict verdict() const { return verdict_for(reason); }
+};
+/// Returns those of the objectives, then those of the rules.
+std::vector<NamedVerdict> verdicts_of(const Assessment& assessment);
+/// Returns the worst of them.
+Verdict verdict_of(const Assessment& assessment);
+/// Returns the objectives that are not met. One for all services together is left out if a
+/// service's own explains it.
+std::vector<const ObjectiveEstimate*> unmet_objectives(const Estimates& estimates);
 
-/// Returns the rows of `flatten_estimates`, then the strict verdicts, the assumptions, fill and
-/// rules.
+/// Returns a row for each verdict: 1 if met, 0 if missed, and from 0 to 1 if not shown.
+std::vector<NamedEstimate> verdict_rows(const Assessment& assessment);
+/// Returns the rows of `flatten_estimates`, then the verdicts, the assumptions and the fill.
 std::vector<NamedEstimate> flatten_assessment(const Assessment& assessment);
 
 }  // namespace nines

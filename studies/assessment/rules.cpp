@@ -43,6 +43,25 @@ Message describe_rule(const Topology& topology, PurchaseRule rule) {
   return "Demand";
 }
 
+std::string value_that_is_met(const Topology& topology, const RuleVerdict& verdict) {
+  switch (verdict.rule) {
+    case PurchaseRule::spare_hosts:
+      return "0";
+    case PurchaseRule::utilisation: {
+      const double percent =
+          std::ceil(100.0 * verdict.share_of_limit * *topology.rules.utilisation);
+      return percent < 100 && verdict.share_of_limit > 1.0 ? fmt::format("{} %", percent) : "";
+    }
+    case PurchaseRule::no_spof:
+      return "false";
+    case PurchaseRule::budget:
+      return fmt::format("{:.0f} {}", std::ceil(purchase_price(topology)), topology.costs.currency);
+    case PurchaseRule::demand:
+      break;
+  }
+  return {};
+}
+
 /// Adds the conditions under which a finding holds.
 Message after_losses(const Message& finding, int lost_hosts, bool grows) {
   const Message at_end("{} at the end of the lifetime", finding);
@@ -128,15 +147,20 @@ void judge_room_for_guests(const Topology& topology, RuleVerdicts& verdicts) {
   }
 }
 
-/// Returns the server with which a member of `group` goes down for good, if there is one.
+/// Returns the server or appliance with which a member of `group` goes down for good, if there is
+/// one.
 std::optional<std::size_t> server_of_member(const Topology& topology, const TopologyGroup& group,
                                             std::size_t member) {
   const TopologyComponent& component = topology.components[member];
   // A member that holds only `data`, and cannot fail, is no server.
   const bool is_own_server = component.candidate_hosts.empty() && !group.policy->is_disk_array &&
                              !component.failure_modes().empty();
-  const std::optional<std::size_t> server = is_own_server ? member : fixed_host_of(component);
-  return server && topology.components[*server].kind->schema.name == "node" ? server : std::nullopt;
+  if (is_own_server) return member;
+  // Nor is the shelf of an array's disks: `no_spof` judges that.
+  const std::optional<std::size_t> host = fixed_host_of(component);
+  const bool is_shelf = host && group.policy->is_disk_array &&
+                        topology.components[*host].has_network_role(NetworkRole::storage);
+  return is_shelf ? std::nullopt : host;
 }
 
 /// Returns how many of `members` are left without the `lost_hosts` servers that hold the most.
@@ -186,10 +210,28 @@ void judge_spare_members(const Topology& topology, RuleVerdicts& verdicts) {
   }
 }
 
+/// A component that a service depends on is as necessary as one on its request path.
+void judge_spare_dependencies(const Topology& topology, RuleVerdicts& verdicts) {
+  const int spares = topology.rules.spare_hosts.value_or(0);
+  const auto is_own_server = [&](ComponentOrGroupRef needed) {
+    return !needed.is_group && topology.components[needed.index].candidate_hosts.empty() &&
+           !topology.components[needed.index].failure_modes().empty();
+  };
+  for (const TopologyService& service : topology.services) {
+    for (const AnyOfDependency& any : service.dependencies) {
+      if (std::ssize(any) > spares || !std::ranges::all_of(any, is_own_server)) continue;
+      const Message finding("nothing is left of {}", topology.components[any.front().index].name);
+      verdicts.push_back({PurchaseRule::spare_hosts, false, after_losses(finding, spares, false),
+                          2.0, any.front().index});
+    }
+  }
+}
+
 /// Returns verdicts on single hosts, disks and groups, some of which are met.
 RuleVerdicts judge_sizes(const Topology& topology) {
   RuleVerdicts verdicts;
   judge_spare_members(topology, verdicts);
+  judge_spare_dependencies(topology, verdicts);
   judge_room_for_guests(topology, verdicts);
   for (const Fill& fill : compute_fill(topology)) {
     judge_storage(topology, fill, verdicts);
@@ -250,7 +292,10 @@ std::vector<RuleVerdict> judge_rules(const Topology& topology) {
   }
   if (rules.forbids_spofs) verdicts.push_back(judge_spofs(topology));
   if (rules.budget) verdicts.push_back(judge_budget(topology));
-  for (RuleVerdict& verdict : verdicts) verdict.name = describe_rule(topology, verdict.rule);
+  for (RuleVerdict& verdict : verdicts) {
+    verdict.name = describe_rule(topology, verdict.rule);
+    if (!verdict.is_met) verdict.value_that_is_met = value_that_is_met(topology, verdict);
+  }
   return verdicts;
 }
 

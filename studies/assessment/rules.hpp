@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "studies/estimate/verdict.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines {
@@ -22,6 +23,9 @@ struct RuleVerdict {
   double share_of_limit = 1.0;
   std::optional<std::size_t> component = {};  ///< one of the hosts or disks that it concerns
   Message name = {};                          ///< "N+1" or "80 % limit"
+  std::string value_that_is_met = {};         ///< for the rule's key, in YAML; empty: there is none
+
+  VerdictReason reason() const { return is_met ? VerdictReason::none : VerdictReason::rule; }
 };
 
 /// Returns each way in which hosts or disks break the first three rules, the most basic first. The

@@ -30,9 +30,9 @@ double paired_years(const PairedEstimates& pair) {
 bool may_unseen_delays_exceed_budget(const ObjectiveEstimate& objective, double typical_s,
                                      const PairedEstimates& pair) {
   const std::optional<ErrorBudget>& budget = objective.error_budget;
-  if (!budget || !budget->allowed_downtime_s || budget->share_used.value > 1.0) return false;
+  if (!budget || !budget->allowed_downtime_s || objective.share_used->value > 1.0) return false;
   const double unseen_s = 3.0 * typical_s * budget->window_s / (paired_years(pair) * kYear_s);
-  return unseen_s > (1.0 - budget->share_used.value) * *budget->allowed_downtime_s;
+  return unseen_s > (1.0 - objective.share_used->value) * *budget->allowed_downtime_s;
 }
 
 /// Returns the factor by which the growth may be larger than the pairs show. A default run has
@@ -71,18 +71,12 @@ std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate obj
             after->effective_met_probability());
   objective.met_probability =
       moved(objective.met_probability, before->met_probability, after->met_probability);
-  if (objective.kind == ObjectiveKind::durability &&
-      after->met_probability.high < before->met_probability.low &&
-      after->is_met_on_average == false)
-    objective.is_met_on_average = false;
-  if (objective.error_budget && before->error_budget && after->error_budget) {
-    Estimate& used = objective.error_budget->share_used;
-    const double as_written = used.value;
-    used = moved(used, before->error_budget->share_used, after->error_budget->share_used);
-    if (as_written <= 1.0 && std::lerp(as_written, used.value, growth_margin(pair)) > 1.0) {
-      objective.is_met_on_average = false;
-      objective.failed_requests_exceed_error_budget = after->failed_requests_exceed_error_budget;
-    }
+  if (objective.kind == ObjectiveKind::durability) {
+    if (after->share_used->low > before->share_used->high) objective.share_used = after->share_used;
+  } else if (objective.share_used) {
+    Estimate& used = *objective.share_used;
+    used.value = std::lerp(used.value, moved(used, *before->share_used, *after->share_used).value,
+                           growth_margin(pair));
   }
   return std::make_shared<const ObjectiveEstimate>(std::move(objective));
 }

@@ -17,7 +17,7 @@ constexpr std::uint64_t kWellSampledDataLosses = 30;
 /// Returns the mean age of the oldest backup that a restore can fall back on. On average, a loss
 /// comes halfway between two backups.
 double oldest_backup_age_s(const CompiledGroup& group, double horizon_s) {
-  double longest_s = group.replication_measures->unbounded_loss ? horizon_s : 0.0;
+  double longest_s = 0.0;
   for (const CompiledBackup& backup : group.backups) {
     longest_s =
         std::max(longest_s, 0.5 * backup.spec.every->mean() + mean_backup_delay_s(group, backup));
@@ -74,7 +74,7 @@ void mark_rare_causes_as_not_estimated(Estimates& estimates) {
 void withhold_slos_within_undersampling_margin(const Objectives& targets, Estimates& estimates) {
   for (ObjectiveEstimate& objective : estimates.objectives) {
     if (!objective.error_budget) continue;
-    const double share_left = 1.0 - objective.error_budget->share_used.value;
+    const double share_left = 1.0 - objective.share_used->value;
     for (const ServiceEstimates& s : estimates.services) {
       if (s.parent_service_index || (!objective.subject.empty() && objective.subject != s.name))
         continue;
@@ -99,8 +99,12 @@ void allow_for_unseen_data_losses(const SimulatedDesign& design, Estimates& esti
         !may_destroy_data(system.groups[g]) ||
         summary.groups[g].total_data_losses.runs_added >= kWellSampledDataLosses)
       continue;
-    const double writes_per_loss = metric.requests_or_writes_per_s *
-                                   oldest_backup_age_s(system.groups[g], design.campaign.horizon_s);
+    const CompiledGroup& group = system.groups[g];
+    const double writes_per_loss =
+        group.replication_measures->unrecoverable_losses != kNone<MeasureId>
+            ? group.writes_of_lifetime()
+            : metric.requests_or_writes_per_s *
+                  oldest_backup_age_s(group, design.campaign.horizon_s);
     Estimate& lost = losses.lost_writes_per_year;
     const Estimate& events = losses.data_losses_per_year;
     const double rise = lost.value + writes_per_loss * (events.high - events.value) - lost.high;

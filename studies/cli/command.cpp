@@ -171,7 +171,9 @@ void Command::set_footer(const std::string& text) { app_->footer(text); }
 CommandInfo Command::info() const { return describe(*app_); }
 
 OptionHandle Command::add_flag(const std::string& name, bool& value, const std::string& help) {
-  return OptionHandle(app_->add_flag(name, value, help));
+  return OptionHandle(app_->add_flag(name, value, help)->check([](const std::string& word) {
+    return word.find_first_of("%.") == std::string::npos ? "" : "takes no value in this command";
+  }));
 }
 
 OptionHandle Command::add_flag(const std::string& name, std::string& percentage,

@@ -181,6 +181,8 @@ std::vector<std::string> settle_findings(const CompareOptions& options, LoadedDe
     if (!options.regression_tolerance.empty() &&
         inputs.topologies[i]->input_hash != inputs.fair_baselines[i]->input_hash)
       append(origin.findings, find_new_spofs(*inputs.fair_baselines[i], *inputs.topologies[i]));
+    if (!inputs.has_import)
+      origin.omitted_keys = find_omitted_keys(*inputs.topologies[0], *inputs.topologies[i]);
     std::erase_if(origin.findings, [&](const CheckFinding& finding) {
       std::erase(unused, finding.name);
       return contains(origin.accepted_findings, finding.name);
@@ -224,13 +226,21 @@ int report_doubts(const std::vector<std::string>& doubts, const CompareOptions& 
   return options.is_strict && !doubts.empty() ? kCheckFailed : kSuccess;
 }
 
+/// Without `--check`, every finding is only a warning.
+int warn_of_findings(const LoadedDesigns& inputs, const CompareOptions& options) {
+  auto all = report::finding_sentences(inputs.origins, CheckFinding::Harm::destroys_data);
+  append(all, report::finding_sentences(inputs.origins, CheckFinding::Harm::possible));
+  return report_doubts(all, options);
+}
+
 int check_comparison(const report::CheckOutcome& outcome, const LoadedDesigns& inputs,
                      const CompareOptions& options) {
   const std::vector<std::string>& regressions = outcome.regressions;
   for (const CheckFinding& finding : outcome.accepted)
     report::print_stderr("--check: accepted: {}\n", finding.text);
   for (const std::string& message : regressions) report::print_stderr("--check: {}\n", message);
-  std::vector<std::string> doubts = report::finding_sentences(inputs.origins);
+  std::vector<std::string> doubts =
+      report::finding_sentences(inputs.origins, CheckFinding::Harm::possible);
   append(doubts, outcome.doubts);
   const int code_of_doubts = report_doubts(doubts, options);
   if (regressions.empty()) return code_of_doubts;
@@ -257,7 +267,10 @@ int execute_compare(const CompareOptions& options) {
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
     warn_of_unused_names(unused_names);
     print_without_simulating(options, inputs, campaign);
-    return report_doubts(report::finding_sentences(inputs.origins), options);
+    return tolerance
+               ? check_comparison(report::judge_comparison({}, {}, inputs.origins, *tolerance),
+                                  inputs, options)
+               : warn_of_findings(inputs, options);
   }
   for (std::size_t i = 1; tolerance && i < inputs.designs.size(); ++i)
     find_costs_of_new_volumes(options, *tolerance, campaign, inputs, i);
@@ -275,7 +288,7 @@ int execute_compare(const CompareOptions& options) {
       comparison, inputs.invalid_designs, inputs.origins, tolerance.value_or(kNever));
   for (const CheckFinding& finding : outcome.accepted) std::erase(unused_names, finding.name);
   warn_of_unused_names(unused_names);
-  if (!tolerance) return report_doubts(report::finding_sentences(inputs.origins), options);
+  if (!tolerance) return warn_of_findings(inputs, options);
   return check_comparison(outcome, inputs, options);
 }
 

@@ -11,6 +11,7 @@
 #include "studies/estimate/rows.hpp"
 #include "studies/fit/format.hpp"
 #include "studies/fit/history/rates.hpp"
+#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
@@ -175,7 +176,8 @@ bool asks_for_history_fit(const HistoryOptions& options) {
 }
 
 void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures) {
-  Json json = {{"schema_version", 1}, {"command", "fit"}, {"version", version()}};
+  Json json = {
+      {"schema_version", report::kJsonSchemaVersion}, {"command", "fit"}, {"version", version()}};
   append(json.members(), figures.members());
   json["text"] = text;
   report::print_stdout(output.json ? json.dump(2) + "\n" : text);

@@ -297,7 +297,9 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());
   print_plan(options, files, *loaded, result, purchase, elapsed_s);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
-  return result.chosen_index ? kSuccess : kCheckFailed;
+  const bool is_met =
+      result.chosen_index && purchase.designs[*result.chosen_index].verdict() == Verdict::met;
+  return is_met ? kSuccess : kCheckFailed;
 }
 
 }  // namespace

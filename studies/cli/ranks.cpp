@@ -48,7 +48,7 @@ LoadedStudy deserialize_study(const std::string& bytes) {
     texts.data_files.contents[name] = std::make_shared<const std::string>(in.read_string());
   }
   in.expect_end();
-  LoadedStudy loaded = load_study(std::move(texts));
+  LoadedStudy loaded = load_study_as_stored(std::move(texts));
   if (!loaded.study)
     throw std::runtime_error("cannot load the study on this rank:\n" + format_study_errors(loaded));
   loaded.study->campaign.seed = loaded.texts.plan_seed.value_or(loaded.study->campaign.seed);

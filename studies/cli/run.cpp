@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/cli/check.hpp"
 #include "studies/cli/history.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/interruption.hpp"
@@ -17,14 +18,10 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/estimate/symmetric_shares.hpp"
-#include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"
-#include "studies/report/summary/assumed.hpp"
-#include "studies/report/summary/incident_text.hpp"
-#include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/uncertainty/uncertainty.hpp"
@@ -48,7 +45,7 @@ struct RunOptions {
   bool random_failures_only = false;
   bool monte_carlo_only = false;
   std::string chaos_experiment_name;
-  std::string required_pass_fraction;  ///< value of `--check`; empty if not given
+  std::string required_share;  ///< value of `--check`; empty if not given
   bool is_strict = false;
   bool show_details = false;
   std::string language = "en";
@@ -66,20 +63,14 @@ struct RunOptions {
   std::size_t input_uncertainty_sample_count = 0;
   std::string command_line;
   report::OutputOptions output;
+
+  bool has_check() const { return !required_share.empty(); }
 };
 
 constexpr std::uint64_t kMaxPerRunCsvRows = 20'000'000;  // each row is about 50 bytes
 
 SimulatedEventFilter topology_trim_options(const RunOptions& options) {
   return {options.random_failures_only, options.chaos_experiment_name};
-}
-
-/// Returns the fraction of runs that must meet each objective; nullopt without `--check`.
-std::optional<double> parse_required_pass_fraction(const RunOptions& options) {
-  if (options.required_pass_fraction.empty()) return std::nullopt;
-  return options.required_pass_fraction == kFlagWithoutValue
-             ? kDefaultRequiredShareOfRuns
-             : parse_fraction_option("--check", options.required_pass_fraction);
 }
 
 /// Returns true to print the short summary: the output is text, and no option needs the full one.
@@ -96,11 +87,9 @@ report::SummaryOptions summary_options(const RunOptions& options, const LoadedIn
   for (const std::string& name : options.input.what_if.removals)
     changes.push_back("--without " + name);
   if (options.random_failures_only) changes.emplace_back("--failures-only");
-  const bool has_share = options.required_pass_fraction != kFlagWithoutValue;
   report::SummaryOptions summary{
       options.language == "ko" ? report::Language::korean : report::Language::english,
-      options.input.files.front(), join(changes, " "),
-      has_share ? parse_required_pass_fraction(options) : std::nullopt};
+      options.input.files.front(), join(changes, " ")};
   summary.source = &input.loaded.source;
   if (input.imported) {
     summary.import_summary = input.imported->summary;
@@ -140,13 +129,6 @@ void set_run_count_and_sampling(const RunOptions& options, Campaign& campaign) {
     throw report::UsageError(fmt::format("--runs: the maximum is {}", kMaxRuns));
 }
 
-void check_import_has_objectives(const RunOptions& options, const Topology& topology) {
-  if (!parse_required_pass_fraction(options) || topology.has_objectives_or_rules()) return;
-  throw report::UsageError(
-      "--check: a configuration has no objectives to check\n"
-      "hint: add one, as in --set objectives.requests=99.9%");
-}
-
 void check_option_combinations(const RunOptions& options, const Topology& topology,
                                const Campaign& campaign) {
   if (options.input_uncertainty_sample_count > 0) {
@@ -163,10 +145,7 @@ void check_option_combinations(const RunOptions& options, const Topology& topolo
           "--time-limit; it divides --runs among the input samples");
     }
   }
-  if (parse_required_pass_fraction(options) && !topology.has_objectives_or_rules()) {
-    throw report::UsageError("--check: the topology has no objectives (SLO, RTO or RPO) to check");
-  }
-  if (parse_required_pass_fraction(options) && campaign.measure_options.until_first_outage) {
+  if (options.has_check() && campaign.measure_options.until_first_outage) {
     throw report::UsageError("--check: objectives cannot be checked with --until first-outage");
   }
   if (!options.precision_metric.empty() && options.target_precision.empty()) {
@@ -184,6 +163,9 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
   campaign.checks_assumptions = true;
+  if (options.has_check() && options.required_share != kFlagWithoutValue)
+    campaign.measure_options.objectives.require_share(
+        parse_fraction_option("--check", options.required_share));
   campaign.interrupted = &interrupt_flag();
   if (!options.run_ending_event.empty()) {
     if (options.run_ending_event != "first-outage") {
@@ -421,36 +403,13 @@ std::string details_of_summary(const RunOptions& options, const LoadedInput& inp
                                       report::AnsiStyle(options.output));
 }
 
-int check_objectives(const Assessment& estimates, double required_share,
-                     const RunOptions& options) {
-  const report::Localiser english(report::Language::english);
-  bool has_failed = false;
-  for (const ObjectiveEstimate& o : estimates.objectives) {
-    const bool fails = is_failing_status(objective_status(o, required_share));
-    has_failed = has_failed || fails;
-    // If a service misses its own RTO, that objective reports it.
-    if (is_missed_on_some_event(o) && o.event_verdict->objective.target == o.target) {
-      report::print_stderr(
-          "--check: {}{}{} is {}{}\n",
-          o.must_cover_events ? "" : "warning: ", report::objective_label(english, o),
-          o.subject.empty() ? "" : " of " + o.subject,
-          report::event_verdict_text(english, *o.event_verdict),
-          o.must_cover_events ? "" : "; `covers: all` in objectives enforces that");
-    }
-    if (is_shown(o, required_share)) continue;
-    has_failed = has_failed || options.is_strict;
-    report::print_stderr(
-        "--check: {}{}{} is not shown: {}\n",
-        options.is_strict || fails ? "" : "warning: ", report::objective_label(english, o),
-        o.subject.empty() ? "" : " of " + o.subject,
-        report::not_shown_reason(english, estimates, o, required_share));
-  }
-  for (const RuleVerdict& rule : estimates.rules) {
-    if (rule.is_met) continue;
-    has_failed = true;
-    report::print_stderr("--check: misses {}\n", report::broken_rule_text(english, rule));
-  }
-  return has_failed ? kCheckFailed : kSuccess;
+int check_run(const Assessment& assessment, const RunOptions& options) {
+  const int exit_code = check_verdicts(assessment);
+  if (exit_code != kSuccess || !may_lack_rare_causes(assessment)) return exit_code;
+  report::print_stderr(
+      "--check: {}the runs may lack rare causes; simulate more, as with --precision 5%\n",
+      options.is_strict ? "" : "warning: ");
+  return options.is_strict ? kCheckFailed : kSuccess;
 }
 
 int execute_run(const RunOptions& options) {
@@ -458,7 +417,7 @@ int execute_run(const RunOptions& options) {
   LoadResult& loaded = input.loaded;
   if (!loaded.topology) return kBadInput;
   const RunFiles files = checked_run_files(options, input);
-  if (input.imported) check_import_has_objectives(options, *loaded.topology);
+  if (options.has_check()) require_objectives(*loaded.topology, input.imported.has_value());
   loaded.topology = filter_topology_events(loaded.topology, topology_trim_options(options));
   const LazilyCompiledTopologyPtr& topology = loaded.topology;
   const Campaign campaign = make_campaign(options, *topology);
@@ -492,8 +451,6 @@ int execute_run(const RunOptions& options) {
   const std::optional<InputUncertainty> uncertainty =
       estimate_input_uncertainty(options, loaded, campaign, outcome);
   report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};
-  report.required_pass_fraction =
-      parse_required_pass_fraction(options).value_or(kDefaultRequiredShareOfRuns);
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;
   if (should_print_short_summary(options)) {
@@ -510,8 +467,7 @@ int execute_run(const RunOptions& options) {
   if (!options.per_run_csv_path.empty()) files.outcomes.write(per_run_csv(system, outcome.summary));
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run finished within --time-limit");
-  if (!parse_required_pass_fraction(options)) return kSuccess;
-  return check_objectives(estimates, report.required_pass_fraction, options);
+  return options.has_check() ? check_run(estimates, options) : kSuccess;
 }
 
 RunOptions completed_options(RunOptions options) {
@@ -588,10 +544,10 @@ void add_run_command(Command& program) {
                      "Confidence level of the confidence intervals. Default: 95%");
   command.add_option("--time-limit", options->time_limit,
                      "Wall-clock time after which to stop and print the result. Default: no limit");
-  command.add_flag("--check", options->required_pass_fraction,
-                   "Exit with 1 unless each SLO, RTO and RPO is met in this share of the runs or "
-                   "SLO windows, as in --check 95%. Default share: 50%");
-  add_strict_flag(command, options->is_strict, "a verdict is not shown");
+  command.add_flag(
+      "--check", options->required_share,
+      "Exit with 1 unless every objective is met. A share, as in --check 95%, replaces `met_in`");
+  add_strict_flag(command, options->is_strict, "it warns that rare causes may be missing");
   command
       .add_option("--simd", options->simd_width,
                   "SIMD instruction set to use; it does not affect results. Default: auto")

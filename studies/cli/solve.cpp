@@ -4,6 +4,7 @@
 #include "engine/base/text.hpp"
 #include "engine/solve/combine.hpp"
 #include "engine/solve/explore.hpp"
+#include "studies/cli/check.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/not_markovian.hpp"
@@ -85,6 +86,7 @@ int execute_solve(const SolveOptions& options) {
   const LazilyCompiledTopology& topology = *loaded.topology;
   const System& system = topology.system(distribution_form_for(options.force_exponential));
   check_time_homogeneous(topology, system);
+  if (options.fail_on_missed_objective) require_objectives(topology, input.imported.has_value());
   ExactSolverOptions request = make_request(options, topology);
   if (options.max_states > 0) {
     request.max_states = options.max_states;
@@ -124,8 +126,7 @@ int execute_solve(const SolveOptions& options) {
             : format_solution_text(result, report::AnsiStyle(options.output), elapsed_s);
     print_result(out, input, options.output);
     if (interrupted_exit_code() != 0) return interrupted_exit_code();
-    return options.fail_on_missed_objective && !meets_availability_objectives(result) ? kCheckFailed
-                                                                                      : kSuccess;
+    return options.fail_on_missed_objective ? check_verdicts(result.assessment()) : kSuccess;
   } catch (const NotMarkovian& error) {
     return report_not_markovian(error, input);
   } catch (const TooManyStates& error) {
@@ -174,7 +175,7 @@ void add_solve_command(Command& program) {
           "When to merge the states of identical components. Default: auto (only in large chains)")
       .one_of({"auto", "always", "never"});
   command.add_flag("--check", options->fail_on_missed_objective,
-                   "Exit with 1 if the steady-state availability misses the SLO");
+                   "Exit with 1 unless the steady state shows that every objective is met");
   add_output_options(command, options->output);
   add_dataframe_csv_flag(command, options->output);
   add_time_limit_option(command);

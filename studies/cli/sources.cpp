@@ -8,6 +8,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/report.hpp"
@@ -187,7 +188,9 @@ int print_catalogue(const report::OutputOptions& output) {
   for (const PartsCatalogueEntry& entry : catalogue_entries()) {
     for (const NumericModelInput& input : entry.inputs) analysis.effects.push_back({input, true});
   }
-  const Json header = {{"schema_version", 1}, {"command", "sources"}, {"version", version()}};
+  const Json header = {{"schema_version", report::kJsonSchemaVersion},
+                       {"command", "sources"},
+                       {"version", version()}};
   report::print_stdout(report::wants_text_output(output)
                            ? format_catalogue(report::AnsiStyle(output))
                            : format_json_or_csv(header, analysis, SourceText("", ""), output));

@@ -10,6 +10,7 @@
 #include "engine/base/text.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
+#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/study/html.hpp"
@@ -91,7 +92,7 @@ int execute_status(const StoreCommandOptions& options) {
   const std::size_t designs_done = store.count_finished_designs();
   const std::vector<std::string> simulators = simulator_versions(store);
   if (options.output.json) {
-    Json json = {{"schema_version", 1},
+    Json json = {{"schema_version", report::kJsonSchemaVersion},
                  {"command", "study status"},
                  {"study", study.name},
                  {"designs", study.designs.size()},

@@ -67,8 +67,6 @@ struct Campaign {
   /// otherwise gets a minimum of work, which costs little and sharpens its other figures.
   bool skips_minimum_work = false;
   double confidence = 0.95;
-  /// Set by a plan: the share of runs that must meet an RTO or RPO, also with typical values.
-  double required_share_for_recovery = 0.0;
   std::optional<double> time_limit_s;
   SimdWidth simd_width = SimdWidth::automatic;
   /// Whether `simulate` uses the distributions as written, or exponential ones of the same means.

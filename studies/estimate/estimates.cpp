@@ -150,7 +150,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
     estimates.costs = estimate_costs(system, summary, estimates, campaign.confidence);
   }
   if (!campaign.measure_options.until_first_outage) {
-    estimates.objectives = evaluate_objectives(system, campaign, summary, estimates.services);
+    estimates.objectives = evaluate_objectives(system, campaign, summary, estimates);
   }
   set_permanent_losses(system, campaign, estimates);
   return estimates;

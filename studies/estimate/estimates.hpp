@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
 #include <string>
 #include <vector>
@@ -209,9 +210,11 @@ struct ServiceEstimates {
   /// These two are set for a top-level service whose groups can lose all replicas.
   std::optional<Estimate> permanent_losses_per_year;
   std::optional<Estimate> durability_nines;
+  double groups_per_permanent_loss = 1.0;  ///< on average, in the plain runs
   /// Groups that the service uses, as indices in `Estimates::groups`.
   std::vector<std::size_t> group_indices;
   bool failed_requests_count_against_slo = false;
+  Estimate failed_while_up_in_service_hours = {0.0, 0.0, 0.0};  ///< as a share of the requests
   bool can_fail_requests_in_flight = false;  ///< maintenance cuts off requests, in no time
   std::vector<SamplingWarning> warnings;
   /// True if cut sets or rare-event sampling show that the runs missed no cause.
@@ -281,19 +284,20 @@ inline bool is_negligible_unavailability(double unavailability) { return unavail
 /// Returns roughly how many runs the service needs for a reliable interval; 0 if it has one now.
 double runs_to_clear_warnings(const ServiceEstimates& s, double horizon_s);
 
-/// The failure that an availability or request SLO allows, and how much of that is used.
+/// The failure that an availability or request SLO allows.
 struct ErrorBudget {
   double window_s = 0.0;  ///< the SLO window; the length of a run if the topology sets none
   /// The downtime that an availability SLO allows per window, within the service hours.
   std::optional<double> allowed_downtime_s;
-  Estimate share_used;  ///< on average; of several services, the highest. Above 1: overspent
 };
 
 struct ObjectiveEstimate : Objective {
   Estimate met_probability;  ///< probability that a run, or an SLO window, meets the objective
-  /// For an SLO or a durability objective: whether the mean over all runs meets the target. One
-  /// disaster can spoil the mean although most runs meet the target, and the reverse is possible.
-  std::optional<bool> is_met_on_average = {};
+  /// For an SLO or a durability objective: the mean, as a share of what the target allows. Of
+  /// several services, the highest.
+  std::optional<Estimate> share_used = {};
+  /// Set if `required_share` is one of years. Otherwise it is one of runs or windows.
+  std::optional<double> years_per_run = {};
   /// For an availability objective: the probability that both uptime and the share of successful
   /// requests meet the target. nullopt if failed requests made no difference in any run.
   std::optional<Estimate> met_probability_with_requests = {};
@@ -307,17 +311,24 @@ struct ObjectiveEstimate : Objective {
   /// The topology has ideal defaults, and was not simulated with typical values in their place.
   bool has_unchecked_assumptions = false;
   std::shared_ptr<const ObjectiveEstimate> with_typical_values = {};
-  double share_required_by_plan = 0.0;  ///< see `Campaign::required_share_for_recovery`
   /// No run misses the objective, and an assumption without a typical value may be the reason.
   bool has_unsimulated_violations = false;
   /// For an RTO: the service needs a part of which only the availability is known.
   bool has_assumed_outage_length = false;
+  bool is_computed = true;  ///< false: the method cannot estimate all that the verdict needs
 
   std::optional<EventVerdict> event_verdict = {};  ///< for an RTO or RPO, if events were tried
 
-  /// Returns the probability that decides the verdict.
   const Estimate& effective_met_probability() const {
     return met_probability_with_requests ? *met_probability_with_requests : met_probability;
+  }
+  /// Returns the figure to which `required_share` applies. The years of a run count as independent.
+  Estimate share_met() const {
+    return map_increasing(effective_met_probability(),
+                          [&](double p) { return std::pow(p, 1.0 / years_per_run.value_or(1.0)); });
+  }
+  Estimate share_missed() const {
+    return map_decreasing(share_met(), [](double met) { return 1.0 - met; });
   }
 };
 
@@ -352,6 +363,7 @@ struct Estimates {
   /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
   /// time in the topology, capped at the horizon.
   double assumed_unobserved_outage_length_s = 0.0;
+  bool loses_every_write = false;   ///< in some group; see `limit_lost_writes_to_all_writes`
   bool has_missed_impacts = false;  ///< every `MissedByPlainRuns` has been measured
 };
 

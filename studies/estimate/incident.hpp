@@ -11,11 +11,24 @@
 #include "engine/statistics/confidence_interval.hpp"
 #include "models/compiled/cause.hpp"
 #include "models/measures/objectives.hpp"
+#include "studies/estimate/verdict.hpp"
 
 namespace nines {
 
 /// An event misses an RTO or RPO if a larger share of its occurrences does.
 inline constexpr double kToleratedMissShare = 0.1;
+/// The same while each exponential repair takes its mean. Such a distribution is mostly a default,
+/// so its tail is not held against a design, but a failover that goes wrong is.
+inline constexpr double kToleratedMissShareWithMeanRepairs = 0.01;
+
+/// The occurrences of an event that miss an RTO or RPO.
+struct EventMisses {
+  Estimate share = {0.0, 0.0, 1.0};
+  double tolerated_share = kToleratedMissShareWithMeanRepairs;
+  double mean_s = 0.0;  ///< their outage or recovery point; known only with mean repairs
+
+  Verdict verdict() const { return verdict_on_limit(share, tolerated_share); }
+};
 
 /// The median of an amount, and what one occurrence in ten exceeds. Infinite if censored.
 struct TypicalAndBad {
@@ -54,10 +67,24 @@ struct Incident {
 
   /// By RTO and RPO: the share of the occurrences that miss it. Empty for a combination.
   std::map<ObjectiveKind, Estimate> miss_shares = {};
-  /// The verdict on the RTO would differ if an exponential repair time always took its mean.
-  bool is_decided_by_repair_distribution = false;
+  std::map<ObjectiveKind, EventMisses> misses_with_mean_repairs = {};
   bool is_covered = true;  ///< false: `objectives.covers` exempts it from the RTO and RPO
 
+  /// Returns the misses that decide the verdict on an objective of `miss_shares`.
+  EventMisses misses_of(ObjectiveKind objective) const {
+    const EventMisses as_drawn{miss_shares.at(objective), kToleratedMissShare};
+    const EventMisses with_means = misses_if_repairs_take_means(objective);
+    return as_drawn.verdict() == Verdict::missed || as_drawn.verdict() > with_means.verdict()
+               ? as_drawn
+               : with_means;
+  }
+  /// True if the event would meet the RTO if each exponential repair took its mean.
+  bool is_decided_by_repair_distribution() const {
+    const auto drawn = miss_shares.find(ObjectiveKind::rto);
+    return drawn != miss_shares.end() && drawn->second.value > kToleratedMissShare &&
+           misses_if_repairs_take_means(drawn->first).share.value <=
+               kToleratedMissShareWithMeanRepairs;
+  }
   bool is_combination() const { return events.size() > 1 || events.front().count > 1; }
   bool loses_data_for_good() const { return permanent_share > kToleratedMissShare; }
   /// Orders by permanent loss, then by how long the service is down or how far it is set back.
@@ -65,6 +92,10 @@ struct Incident {
     return std::tuple(loses_data_for_good(),
                       loses_data_for_good() ? permanent_losses_per_year : 0.0,
                       std::max(outage_s.bad, recovery_point_s.bad), downtime_per_year_s);
+  }
+  EventMisses misses_if_repairs_take_means(ObjectiveKind objective) const {
+    const auto found = misses_with_mean_repairs.find(objective);
+    return found == misses_with_mean_repairs.end() ? EventMisses{} : found->second;
   }
 };
 
@@ -75,10 +106,9 @@ struct IncidentTable {
   double other_lost_writes_per_year = 0.0;
 };
 
-/// The verdict on an RTO or RPO over all single events, however rare.
+/// What the single events, however rare, contribute to the verdict on an RTO or RPO.
 struct EventVerdict {
-  enum class Status : unsigned char { met, not_shown, missed };
-  Status status = Status::met;
+  Verdict status = Verdict::met;
   /// Unset if all events meet the objective, or if there were too few trials.
   std::optional<Incident> worst = {};
   Objective objective = {};           ///< that of the service which `worst` harms

@@ -1,21 +1,11 @@
 #include "studies/estimate/objectives.hpp"
 
 #include <algorithm>
-#include <array>
 
 #include "models/mechanisms/failures/experiment.hpp"
 
 namespace nines {
 namespace {
-
-/// Returns the availability within service hours if any are defined, otherwise over all hours.
-double availability_for_objective(const ServiceEstimates& s) {
-  const auto in_hours =
-      std::ranges::find(s.extra_measures, &kAvailabilityInServiceHours, &MeasureEstimate::measure);
-  return s.no_downtime_seen                   ? 1.0
-         : in_hours != s.extra_measures.end() ? in_hours->estimate.value
-                                              : s.availability.value;
-}
 
 std::uint64_t runs_recorded_under_key(const KeyedSums& keyed_sums, const std::string& key,
                                       std::uint32_t subkey) {
@@ -30,55 +20,28 @@ std::uint64_t runs_with_violation(ViolationKind violation, const ServiceSummary&
                                  static_cast<std::uint32_t>(violation));
 }
 
-std::optional<bool> mean_meets_objective(const ObjectiveEstimate& objective,
-                                         const MeasureOptions& measure_options,
-                                         const std::vector<ServiceEstimates>& services) {
-  const bool is_availability = objective.kind == ObjectiveKind::availability;
-  if (!is_availability && objective.kind != ObjectiveKind::requests) return std::nullopt;
-  return std::ranges::all_of(services, [&](const ServiceEstimates& s) {
-    if (s.parent_service_index || (!objective.subject.empty() && s.name != objective.subject))
-      return true;
-    const ServiceObjectives targets = measure_options.objectives.for_service(s.name);
-    if (is_availability) return availability_for_objective(s) >= targets.availability.value_or(0.0);
-    return !s.request_availability ||
-           s.request_availability->value >= targets.min_served_share.value_or(0.0);
-  });
-}
+/// What counts against an SLO of one service, as shares of the time and of the requests.
+struct CountedShares {
+  Estimate downtime = {0.0, 0.0, 0.0};
+  Estimate failed_requests = {0.0, 0.0, 0.0};
+};
 
-/// Returns the share of the time, or of the requests, that counts against an SLO of the service.
-std::optional<Estimate> share_counted_against_slo(const ObjectiveEstimate& objective,
-                                                  const ServiceEstimates& s) {
-  const std::optional<Estimate> failed = failed_request_share(s);
-  if (objective.kind == ObjectiveKind::requests) return failed;
+CountedShares shares_counted_against_slo(const Objective& slo, const ServiceEstimates& s) {
+  const Estimate failed = failed_request_share(s).value_or(Estimate{0.0, 0.0, 0.0});
+  if (slo.kind == ObjectiveKind::requests) return {.failed_requests = failed};
   const auto in_hours =
       std::ranges::find(s.extra_measures, &kAvailabilityInServiceHours, &MeasureEstimate::measure);
-  if (in_hours != s.extra_measures.end() && !s.no_downtime_seen)
-    return map_decreasing(in_hours->estimate, [](double available) { return 1.0 - available; });
-  const bool counts_requests = !objective.service_hours && failed &&
-                               s.failed_requests_count_against_slo && fails_requests_while_up(s);
-  return counts_requests && failed->value > s.unavailability.value ? *failed : s.unavailability;
-}
-
-std::optional<ErrorBudget> estimate_error_budget(const Campaign& campaign,
-                                                 const std::vector<ServiceEstimates>& services,
-                                                 const ObjectiveEstimate& objective) {
-  if (!objective.is_slo()) return std::nullopt;
-  const MeasureOptions& options = campaign.measure_options;
-  const bool is_availability = objective.kind == ObjectiveKind::availability;
-  std::optional<Estimate> share_used;
-  for (const ServiceEstimates& s : services) {
-    if (s.parent_service_index || (!objective.subject.empty() && s.name != objective.subject))
-      continue;
-    const std::optional<Objective> own = options.objectives.find(objective.kind, s.name);
-    const std::optional<Estimate> counted = share_counted_against_slo(objective, s);
-    if (!own || !counted) continue;
-    const Estimate used = scaled(*counted, 1.0 / (1.0 - own->target));
-    if (!share_used || used.value > share_used->value) share_used = used;
+  if (!slo.service_hours || in_hours == s.extra_measures.end()) {
+    if (!s.failed_requests_count_against_slo || !fails_requests_while_up(s))
+      return {s.unavailability};
+    return {s.unavailability, failed};
   }
-  if (!share_used) return std::nullopt;
-  ErrorBudget budget{objective.window_s.value_or(campaign.horizon_s), std::nullopt, *share_used};
-  if (is_availability) budget.allowed_downtime_s = objective.allowed_downtime_s(budget.window_s);
-  return budget;
+  const Estimate down =
+      s.no_downtime_seen
+          ? s.unavailability
+          : map_decreasing(in_hours->estimate, [](double available) { return 1.0 - available; });
+  const Estimate& more = s.failed_while_up_in_service_hours;
+  return {down, {down.value + more.value, down.low + more.low, down.high + more.high}};
 }
 
 /// Returns the share of the SLO windows without a breach of `kind`. Windows of one run may be
@@ -135,49 +98,68 @@ bool has_assumed_outage_length(const System& system, const Objectives& targets,
          });
 }
 
-}  // namespace
-
-bool is_missed_due_to_failed_requests(double target, double unavailability, double failed_share) {
-  const double error_budget = 1.0 - target;
-  return failed_share > error_budget &&
-         (unavailability <= error_budget || failed_share - unavailability > error_budget);
+/// Typical values are tried in few runs, so their estimates decide, and not their intervals.
+bool is_missed_with_typical_values(const ObjectiveEstimate& objective) {
+  const auto& typical = objective.with_typical_values;
+  const auto seems_missed = [](const ObjectiveEstimate& o) {
+    return (o.share_used && o.share_used->value > 1.0) || o.share_met().value < o.required_share;
+  };
+  return (typical && seems_missed(*typical) && !seems_missed(objective)) ||
+         (objective.event_verdict && objective.event_verdict->needs_typical_values);
 }
+
+}  // namespace
 
 void evaluate_objective_means(const Campaign& campaign,
                               const std::vector<ServiceEstimates>& services,
                               ObjectiveEstimate& objective) {
-  const MeasureOptions& measure_options = campaign.measure_options;
-  objective.error_budget = estimate_error_budget(campaign, services, objective);
-  objective.is_met_on_average = mean_meets_objective(objective, measure_options, services);
-  // The share of failed requests covers all hours, so it cannot be used with service hours.
-  if (objective.kind != ObjectiveKind::availability || objective.service_hours) return;
-  objective.failed_requests_exceed_error_budget =
-      std::ranges::any_of(services, [&](const ServiceEstimates& s) {
-        const std::optional<double> target =
-            measure_options.objectives.for_service(s.name).availability;
-        const std::optional<Estimate> failed = failed_request_share(s);
-        return (objective.subject.empty() || objective.subject == s.name) && target && failed &&
-               s.failed_requests_count_against_slo && fails_requests_while_up(s) &&
-               is_missed_due_to_failed_requests(*target, s.unavailability.value, failed->value);
-      });
+  if (!objective.is_slo()) return;
+  Estimate used{0.0, 0.0, 0.0};
+  objective.failed_requests_exceed_error_budget = false;
+  for (const ServiceEstimates& s : services) {
+    const auto own = campaign.measure_options.objectives.find(objective.kind, s.name);
+    if (!own || s.parent_service_index ||
+        (!objective.subject.empty() && s.name != objective.subject))
+      continue;
+    const double budget = 1.0 - own->target;
+    const auto [down, failed] = shares_counted_against_slo(objective, s);
+    used = larger_of(used, scaled(larger_of(down, failed), 1.0 / budget));
+    objective.failed_requests_exceed_error_budget |=
+        objective.kind == ObjectiveKind::availability && failed.value > budget &&
+        (down.value <= budget || failed.value - down.value > budget);
+  }
+  objective.share_used = used;
+  ErrorBudget& budget = objective.error_budget.emplace();
+  budget.window_s = objective.window_s.value_or(campaign.horizon_s);
+  if (objective.kind == ObjectiveKind::availability)
+    budget.allowed_downtime_s = objective.allowed_downtime_s(budget.window_s);
 }
 
-const char* name_of(ObjectiveStatus status) {
-  constexpr std::array kNames{"met", "missed_on_average", "missed", "missed_by_requests"};
-  return kNames.at(static_cast<std::size_t>(status));
+VerdictReason judge_runs(const ObjectiveEstimate& o) {
+  const Verdict on_mean = o.share_used ? verdict_on_limit(*o.share_used, 1.0) : Verdict::met;
+  const Verdict on_share = verdict_on_limit(o.share_missed(), 1.0 - o.required_share);
+  if (on_mean == Verdict::missed)
+    return o.failed_requests_exceed_error_budget ? VerdictReason::failed_requests
+                                                 : VerdictReason::mean;
+  if (on_share == Verdict::missed) return VerdictReason::share;
+  if (on_mean == Verdict::not_shown) return VerdictReason::mean_undecided;
+  return on_share == Verdict::not_shown ? VerdictReason::share_undecided : VerdictReason::none;
 }
 
-ObjectiveStatus objective_status(const ObjectiveEstimate& objective, double required_share) {
-  if (objective.kind == ObjectiveKind::durability)
-    return objective.is_met_on_average == true ? ObjectiveStatus::met : ObjectiveStatus::missed;
-  if (objective.met_probability.value < required_share ||
-      (objective.must_cover_events && is_missed_on_some_event(objective)))
-    return ObjectiveStatus::missed;
-  if (objective.failed_requests_exceed_error_budget ||
-      objective.effective_met_probability().value < required_share)
-    return ObjectiveStatus::missed_by_requests;
-  return objective.is_met_on_average.value_or(true) ? ObjectiveStatus::met
-                                                    : ObjectiveStatus::missed_on_average;
+VerdictReason judge(const ObjectiveEstimate& o) {
+  const std::optional<EventVerdict>& events = o.event_verdict;
+  if (events && events->status == Verdict::missed) return VerdictReason::event;
+  if (o.has_assumed_outage_length) return VerdictReason::unknown_outage_length;
+  const VerdictReason of_runs = judge_runs(o);
+  if (verdict_for(of_runs) == Verdict::missed) return of_runs;
+  if (!o.is_computed) return VerdictReason::not_computed;
+  if (is_missed_with_typical_values(o)) return VerdictReason::typical_values;
+  if (o.has_too_few_runs) return VerdictReason::too_few_runs;
+  if (of_runs != VerdictReason::none) return of_runs;
+  if (o.is_rto_or_rpo() && (!events || events->status != Verdict::met))
+    return events && events->worst ? VerdictReason::event_undecided : VerdictReason::too_few_runs;
+  if (o.has_unsimulated_violations) return VerdictReason::not_simulated;
+  return o.has_unchecked_assumptions ? VerdictReason::unchecked_defaults : VerdictReason::none;
 }
 
 bool hides_violations_of(const Assumption& assumption, const Objective& objective) {
@@ -185,35 +167,11 @@ bool hides_violations_of(const Assumption& assumption, const Objective& objectiv
          objective.is_about_data() == (assumption.idealisation->harm == HiddenHarm::lost_writes);
 }
 
-bool is_missed_with_typical_values(const ObjectiveEstimate& objective, double required_share) {
-  const auto gets_worse = [&](double share) {
-    const ObjectiveStatus status = objective_status(objective, share);
-    return objective.with_typical_values && !is_failing_status(status) &&
-           objective_status(*objective.with_typical_values, share) > status;
-  };
-  return gets_worse(required_share) ||
-         gets_worse(std::max(required_share, objective.share_required_by_plan));
-}
-
-bool is_shown(const ObjectiveEstimate& objective, double required_share) {
-  if (rests_on_assumed_outage_length(objective)) return false;
-  if (objective.has_too_few_runs || objective.has_unchecked_assumptions ||
-      is_open_on_covered_events(objective))
-    return is_failing_status(objective_status(objective, required_share));
-  return !is_missed_with_typical_values(objective, required_share) &&
-         !objective.has_unsimulated_violations;
-}
-
-const char* strict_verdict_name(const ObjectiveEstimate& objective, double required_share) {
-  if (rests_on_assumed_outage_length(objective)) return "not_shown";
-  if (is_failing_status(objective_status(objective, required_share))) return "missed";
-  return is_shown(objective, required_share) ? "met" : "not_shown";
-}
-
 std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const Campaign& campaign,
                                                    const RunsSummary& summary,
-                                                   const std::vector<ServiceEstimates>& services) {
+                                                   const Estimates& estimates) {
   using enum ObjectiveKind;
+  const std::vector<ServiceEstimates>& services = estimates.services;
   const Objectives& targets = campaign.measure_options.objectives;
   std::vector<ObjectiveEstimate> objectives;
   const auto add = [&](const std::optional<Objective>& objective, std::uint64_t missed,
@@ -225,8 +183,11 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     objectives.back().has_too_few_runs =
         campaign.sampling == Sampling::as_needed &&
         summary.runs < std::min<std::uint64_t>(kRunsPerBlock, campaign.runs);
-    if (objective->is_rto_or_rpo())
-      objectives.back().share_required_by_plan = campaign.required_share_for_recovery;
+    // An SLO is judged over a whole run, and one-off events make no year typical.
+    const bool is_one_year = std::fabs(campaign.horizon_s - kYear_s) < 1.0;
+    if (!estimates.rate_basis.is_per_run && !objective->window_s &&
+        (objective->is_rto_or_rpo() || is_one_year))
+      objectives.back().years_per_run = campaign.horizon_s / kYear_s;
     objectives.back().has_assumed_outage_length =
         has_assumed_outage_length(system, targets, *objective);
     evaluate_objective_means(campaign, services, objectives.back());
@@ -248,7 +209,10 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
         std::ranges::any_of(system.groups[g].policy_measures,
                             [](const auto& extra) { return extra.first == &kExperimentsFailed; });
     if (!has_experiments) continue;
-    add(Objective{experiments, 1.0, system.groups[g].name},
+    add(Objective{.kind = experiments,
+                  .target = 1.0,
+                  .subject = system.groups[g].name,
+                  .required_share = targets.required_share_for_others},
         runs_recorded_under_key(summary.groups[g].extra_measure_sums,
                                 std::string(kExperimentsFailed.key), 0));
   }

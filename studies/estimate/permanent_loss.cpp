@@ -4,6 +4,7 @@
 #include <set>
 
 #include "models/mechanisms/replication/backups.hpp"
+#include "studies/estimate/cost_estimates.hpp"
 #include "studies/estimate/data_loss.hpp"
 
 namespace nines {
@@ -24,7 +25,7 @@ std::set<std::string> groups_that_can_lose_data_for_good(const System& system) {
   return names;
 }
 
-/// Adds the groups' losses, even if one event destroys several groups.
+/// An event that destroys several groups counts once.
 std::optional<Estimate> sum_of_permanent_losses(const Estimates& estimates,
                                                 const ServiceEstimates& service,
                                                 const std::set<std::string>& at_risk) {
@@ -40,24 +41,20 @@ std::optional<Estimate> sum_of_permanent_losses(const Estimates& estimates,
         own == group.extra_measures.end() ? group.losses->data_losses_per_year : own->estimate;
     sum = {sum->value + e.value, sum->low + e.low, sum->high + e.high};
   }
-  return sum;
+  return sum ? std::optional(scaled(*sum, 1.0 / service.groups_per_permanent_loss)) : sum;
 }
 
-ObjectiveEstimate judge_durability(const Objective& objective, const Campaign& campaign,
-                                   const Estimates& estimates) {
+ObjectiveEstimate estimate_durability(const Objective& objective, const Campaign& campaign,
+                                      const Estimates& estimates) {
   Estimate worst{0.0, 0.0, 0.0};
   for (const ServiceEstimates& s : estimates.services) {
-    if (const std::optional<Estimate>& e = s.permanent_losses_per_year) {
-      worst = {std::max(worst.value, e->value), std::max(worst.low, e->low),
-               std::max(worst.high, e->high)};
-    }
+    if (s.permanent_losses_per_year) worst = larger_of(worst, *s.permanent_losses_per_year);
   }
   const double allowed = permanent_losses_per_year_at(objective.target);
   ObjectiveEstimate judged{objective, map_decreasing(worst, [&](double per_year) {
                              return std::exp(-per_year * campaign.horizon_s / kYear_s);
                            })};
-  judged.is_met_on_average = worst.value <= allowed;
-  judged.has_too_few_runs = worst.high > allowed;
+  judged.share_used = scaled(worst, 1.0 / allowed);
   return judged;
 }
 
@@ -80,7 +77,25 @@ void set_permanent_losses(const System& system, const Campaign& campaign, Estima
   if (!objective) return;
   std::erase_if(estimates.objectives,
                 [&](const Objective& o) { return o.kind == objective->kind; });
-  estimates.objectives.push_back(judge_durability(*objective, campaign, estimates));
+  estimates.objectives.push_back(estimate_durability(*objective, campaign, estimates));
+}
+
+void limit_lost_writes_to_all_writes(const System& system, Estimates& estimates) {
+  auto estimated = estimates.groups.begin();
+  for (const CompiledGroup& group : system.groups) {
+    if (!group.has_measures() || estimated == estimates.groups.end()) continue;
+    std::optional<LossEstimates>& losses = estimated++->losses;
+    if (!losses || !losses->has_write_rate) continue;
+    const double most = group.most_lost_writes_per_s() * kYear_s;
+    if (!(losses->lost_writes_per_year.value > most)) continue;
+    Quantiles& quantiles = losses->lost_writes_quantiles;
+    for (Estimate* const e :
+         {&losses->lost_writes_per_year, &quantiles.p50, &quantiles.p95, &quantiles.p99})
+      *e = map_increasing(*e, [&](double writes) { return std::min(writes, most); });
+    estimates.loses_every_write = true;
+  }
+  if (estimates.loses_every_write && estimates.costs)
+    update_downtime_and_loss_costs(system, estimates, *estimates.costs);
 }
 
 const ServiceEstimates* least_durable_service(const Estimates& estimates) {

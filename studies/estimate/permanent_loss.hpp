@@ -21,6 +21,10 @@ using PermanentLossRefiner = std::function<Estimate(std::size_t service, const E
 void set_permanent_losses(const System& system, const Campaign& campaign, Estimates& estimates,
                           const PermanentLossRefiner& refine = {});
 
+/// Each permanent loss counts the writes of a lifetime. If several come in one, they would count a
+/// write more than once, so this limits the lost writes to all writes, and updates their cost.
+void limit_lost_writes_to_all_writes(const System& system, Estimates& estimates);
+
 /// Returns the service with the most permanent losses, or null if none can lose all replicas.
 const ServiceEstimates* least_durable_service(const Estimates& estimates);
 

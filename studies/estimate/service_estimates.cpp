@@ -140,14 +140,22 @@ Estimate downtime_within_weekly_hours(const System& system, const RunsSummary& s
   return mean_downtime_per_run_s(system, summary, hours_summary, confidence);
 }
 
-MeasureEstimate availability_in_service_hours(const System& system, const RunsSummary& summary,
-                                              const ServiceSummary& service, double service_time_s,
-                                              double confidence) {
+void add_service_hours_estimates(const System& system, const RunsSummary& summary,
+                                 const ServiceSummary& service, double service_time_s,
+                                 double confidence, ServiceEstimates& out) {
+  if (!(service_time_s > 0)) return;
   const Estimate down_s = downtime_within_weekly_hours(system, summary, service,
                                                        kAvailabilityInServiceHours.key, confidence);
-  return {&kAvailabilityInServiceHours,
-          map_decreasing(down_s, [&](double x) { return 1.0 - std::min(1.0, x / service_time_s); }),
-          {}};
+  out.extra_measures.push_back(
+      {&kAvailabilityInServiceHours,
+       map_decreasing(down_s, [&](double x) { return 1.0 - std::min(1.0, x / service_time_s); }),
+       {}});
+  const auto failed = service.extra_measure_sums.find(kFailedRequestsInServiceHours);
+  if (failed == service.extra_measure_sums.end()) return;
+  const BivariateRunSums& sums = failed->second.at(0);
+  out.failed_while_up_in_service_hours =
+      scaled(estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, summary.runs, confidence),
+             1.0 / service_time_s);
 }
 
 /// Adds the distributions of downtime, outage duration, time between outages and outage count.
@@ -249,14 +257,14 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
         scaled(downtime_within_weekly_hours(system, summary, service, kPricedDowntime, confidence),
                per_year);
   }
-  if (campaign.measure_options.objectives.service_hours && !out.parent_service_index) {
+  const KeyedSums& keyed_sums = service.extra_measure_sums;
+  if (const auto losses = keyed_sums.find(kPermanentLossInstants); losses != keyed_sums.end())
+    out.groups_per_permanent_loss = losses->second.at(0).y / losses->second.at(0).x;
+  if (const auto& hours = campaign.measure_options.objectives.service_hours;
+      hours && !out.parent_service_index) {
     // Measurement starts on Monday 00:00, also after a warm-up.
-    const double service_time_s =
-        campaign.measure_options.objectives.service_hours->time_in_service_hours_s(0.0, span_s);
-    if (service_time_s > 0) {
-      out.extra_measures.push_back(
-          availability_in_service_hours(system, summary, service, service_time_s, confidence));
-    }
+    add_service_hours_estimates(system, summary, service,
+                                hours->time_in_service_hours_s(0.0, span_s), confidence, out);
   }
   if (detail != EstimateDetail::means) add_cause_shares(system, compiled, service, confidence, out);
   return out;

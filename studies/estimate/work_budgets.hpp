@@ -11,6 +11,8 @@ inline constexpr double kMaxDefaultPlainCpu_s = 20.0;  ///< if rare-event sampli
 inline constexpr double kFirstRunsCpuBudget_s = 2.0;  ///< fewer runs than a block, if they are slow
 inline constexpr double kTypicalRunsCpuBudget_s = 0.3;   ///< with typical values, in a study
 inline constexpr double kLifetimeRunsCpuBudget_s = 1.0;  ///< if nothing is ever repaired
+/// Sampling doubles, until it has taken this long, while a confidence interval spans a limit.
+inline constexpr double kOpenVerdictCpuBudget_s = 2.0;
 
 // Its rare-event sampling.
 inline constexpr double kMinRareEventCpu_s = 0.08;
@@ -26,8 +28,8 @@ inline constexpr double kMaxDefaultBlockCpu_s = 10.0;  ///< and a slower block
 // Its trials of single events.
 inline constexpr double kEventTrialsCpuBudget_s = 0.2;
 inline constexpr double kBriefEventTrialsCpuBudget_s = 0.02;  ///< of one among many designs
-inline constexpr double kMaxEventTrialsCpu_s = 1.0;  ///< to try each kind, and to decide verdicts
-inline constexpr double kMaxJudgedEventTrialsCpu_s = 10.0;  ///< to try each, with an RTO or RPO
+inline constexpr double kMaxEventTrialsCpu_s = 1.0;           ///< to try each kind
+inline constexpr double kMaxJudgedEventTrialsCpu_s = 10.0;    ///< to try each, with an RTO or RPO
 
 // The check of a fixed number of runs for rare causes.
 inline constexpr double kMinCpuForRareCauseCheck_s = 1.0;  ///< a few quicker runs are not checked

@@ -94,10 +94,9 @@ ExactGroup make_exact_group(const CompiledGroup& group,
     out.extra_measures.push_back({measure, zero_width_estimate(rate_of(id) * kYear_s), {}});
   }
   if (group.replication_measures) {
-    out.has_time_dependent_write_loss =
-        group.replication_measures->unbounded_loss && group.replication_measures->has_workload();
-    if (group.replication_measures->has_workload() && !out.has_time_dependent_write_loss) {
-      out.lost_writes_per_s = rate_of(group.replication_measures->lost_writes);
+    if (group.replication_measures->has_workload()) {
+      out.lost_writes_per_s = std::min(rate_of(group.replication_measures->lost_writes),
+                                       group.most_lost_writes_per_s());
     }
     if (group.replication_measures->data_losses != kNone<MeasureId>) {
       out.data_losses_per_s = rate_of(group.replication_measures->data_losses);
@@ -132,12 +131,7 @@ static std::vector<StateSpace::FluidDynamics> fluids_behind(
 
 std::vector<double> compute_reward_rates(const System& system, const StateSpace& space,
                                          const Vector& probability) {
-  std::vector<StateSpace::RewardRate> rewards = space.reward_rates;
-  for (const CompiledGroup& group : system.groups) {
-    const auto& measures = group.replication_measures;
-    if (measures && measures->unbounded_loss)
-      std::erase_if(rewards, [&](const auto& r) { return r.measure == measures->lost_writes; });
-  }
+  const std::vector<StateSpace::RewardRate>& rewards = space.reward_rates;
   const std::vector<StateSpace::FluidDynamics> fluids = fluids_behind(rewards, space);
   std::vector<Vector> means = solve_mean_levels(space.chain, probability, fluids);
   std::map<FluidId, Vector> levels;

@@ -85,8 +85,6 @@ struct ExactService {
 struct ExactGroup {
   std::string name;
   bool has_failover = false;
-  /// The size of a write loss grows with elapsed time, so no rate of lost writes is computed.
-  bool has_time_dependent_write_loss = false;
   double failovers_per_s = 0.0;
   double failed_failovers_per_s = 0.0;
   double false_alarms_per_s = 0.0;

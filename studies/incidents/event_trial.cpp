@@ -88,13 +88,22 @@ EventTrial::EventTrial(const System& system, const RareEventSourceList& sources,
       branch_(system, options),
       cut_finder_(model_, system.services) {
   branch_.simulator.set_draw_hook(this);
+  for (const auto& mode : model_.failure_modes) {
+    if (mode.repair_time != kNone<DistributionId> &&
+        model_.distribution(mode.repair_time).memoryless_rate())
+      exponential_repairs_.insert(mode.repair_time);
+  }
 }
 
 double EventTrial::override_duration_s(const DrawContext& site, DistributionId distribution,
                                        double drawn_s) {
-  return course_ == Course::repair_takes_its_mean && site.event_source == event_
-             ? model_.distribution(distribution).mean()
-             : drawn_s;
+  const bool is_time_to_failure =
+      sources_.is_failure_mode(site.event_source) &&
+      distribution != model_.failure_modes[index(site.event_source)].repair_time;
+  if (is_time_to_failure || !exponential_repairs_.contains(distribution)) return drawn_s;
+  has_drawn_exponential_repair_ = true;
+  return course_ == Course::repairs_take_their_means ? model_.distribution(distribution).mean()
+                                                     : drawn_s;
 }
 
 std::size_t EventTrial::override_choice(const DrawContext& site, ReactionId reaction,
@@ -216,6 +225,7 @@ EventTrial::Impacts EventTrial::run(const ObservedRun& trunk, EventSourceId even
   event_ = event;
   course_ = course;
   bad_release_probability_ = 0.0;
+  has_drawn_exponential_repair_ = false;
   occurrences_ = 0;
   failed_modes_.clear();
   const bool is_failure = sources_.is_failure_mode(event);

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "models/measures/write_history.hpp"
 #include "studies/rare_events/attribution/incident_log.hpp"
@@ -66,7 +67,7 @@ class ObservedRun final : Observer {
 class EventTrial final : DrawHook {
  public:
   /// A release is good unless the trial says otherwise.
-  enum class Course : unsigned char { as_drawn, repair_takes_its_mean, release_is_bad };
+  enum class Course : unsigned char { as_drawn, repairs_take_their_means, release_is_bad };
   using Impacts = std::map<std::size_t, EventImpact>;  ///< by top-level service, if it is harmed
 
   EventTrial(const System& system, const RareEventSourceList& sources, const EventKinds& kinds,
@@ -75,6 +76,8 @@ class EventTrial final : DrawHook {
   Impacts run(const ObservedRun& trunk, EventSourceId event, std::uint64_t seed, Course course);
   /// Returns the probability that the event of the latest trial is a bad release.
   double bad_release_probability() const { return bad_release_probability_; }
+  /// True if `Course::repairs_take_their_means` may have changed the latest trial.
+  bool has_drawn_exponential_repair() const { return has_drawn_exponential_repair_; }
   std::uint64_t event_count() const { return branch_.simulator.event_count(); }
 
  private:
@@ -98,11 +101,13 @@ class EventTrial final : DrawHook {
   std::vector<std::vector<std::size_t>> services_by_group_;
   ObservedRun branch_;
   CutFinder cut_finder_;
+  std::set<DistributionId> exponential_repairs_;
 
   // State of the current trial.
   EventSourceId event_{};
   Course course_{};
   double bad_release_probability_ = 0.0;
+  bool has_drawn_exponential_repair_ = false;
   int occurrences_ = 0;
   bool is_own_instant_ = false;
   std::vector<FailureModeId> failed_modes_;  ///< by the event, at once or later

@@ -15,12 +15,13 @@ namespace nines {
 namespace {
 
 constexpr std::uint32_t kFirstEventTrialRunNumber = 0xD4000000U;
-// This many trials without a miss put the upper limit of its share below a tenth.
+// This many trials without a miss put the upper limit of its share below a tenth, and below 1 %.
 constexpr std::size_t kMinTrialsOfEvent = 48;
+constexpr std::size_t kMinTrialsOfJudgedEvent = 400;
 constexpr std::size_t kTrialsOfEachComponent = 8;
 constexpr std::size_t kMaxTrialsOfEvent = 4'000;
 // An event that has done no harm in this many trials gets only a share of the further ones.
-constexpr std::size_t kTrialsOfHarmlessEvent = 200;
+constexpr std::size_t kTrialsOfHarmlessEvent = kMinTrialsOfJudgedEvent;
 constexpr double kHarmlessEventTrialShare = 0.1;
 
 /// The events of one kind that concern the same services.
@@ -46,8 +47,8 @@ bool has_open_verdict(const SingleEvents& events) {
   for (const auto& [service, rows] : events.by_service) {
     for (const SingleEvents::Row& row : rows) {
       for (const auto& [objective, share] : row.incident.miss_shares) {
-        if (row.incident.is_covered && share.low <= kToleratedMissShare &&
-            share.high > kToleratedMissShare)
+        if (row.incident.is_covered &&
+            row.incident.misses_of(objective).verdict() == Verdict::not_shown)
           return true;
       }
     }
@@ -109,14 +110,18 @@ class SingleEventSampler {
     find_roles();
   }
 
-  SingleEvents sample(double budget_s) {
+  SingleEvents sample(EventTrialEffort effort) {
+    const double budget_s = effort == EventTrialEffort::for_table ? kEventTrialsCpuBudget_s
+                                                                  : kBriefEventTrialsCpuBudget_s;
+    const bool is_judged = effort != EventTrialEffort::for_screening &&
+                           campaign_.measure_options.objectives.has_rto_or_rpo();
     // A run gets as many moments as keep its own cost below that of its trials.
     const double run_us =
         model_.expected_events_per_s() * (start_s_ + campaign_.horizon_s) * event_us_;
     const double moment_us =
         static_cast<double>(1 + classes_.size()) * (fork_us_ + 8.0 * event_us_);
     moments_per_run_ = std::ceil(std::clamp(run_us / moment_us, 1.0, 0.5 * kMinTrialsOfEvent));
-    std::size_t min_moments = kMinTrialsOfEvent;
+    std::size_t min_moments = is_judged ? kMinTrialsOfJudgedEvent : kMinTrialsOfEvent;
     for (const EventClass& c : classes_)
       min_moments = std::max(min_moments, kMinTrialsOfEvent * c.services_with_roles.size());
     while (!must_stop() &&
@@ -126,7 +131,8 @@ class SingleEventSampler {
            cpu_s() < kMaxEventTrialsCpu_s)
       simulate_run();
     SingleEvents result{rows(), {}, moments_ >= min_moments};
-    while (!must_stop() && cpu_s() < kMaxEventTrialsCpu_s && has_open_verdict(result)) {
+    while (is_judged && !must_stop() && cpu_s() < kOpenVerdictCpuBudget_s &&
+           has_open_verdict(result)) {
       for (const std::size_t so_far = moments_; moments_ < 2 * so_far && !must_stop();)
         simulate_run();
       result.by_service = rows();
@@ -317,19 +323,14 @@ class SingleEventSampler {
       return trial_.run(trunk_, event, seed, course);
     };
     const EventTrial::Impacts impacts = run(as_drawn);
+    const bool may_depend_on_repairs = trial_.has_drawn_exponential_repair() && !impacts.empty() &&
+                                       campaign_.measure_options.objectives.has_rto_or_rpo();
     if (trial_.bad_release_probability() > 0) {
       c.bad_release_probability = trial_.bad_release_probability();
-      for (const auto& [s, impact] : run(release_is_bad)) {
-        c.harmful[{s, IncidentRole::bad_release}].push_back(
-            {event, weight, impact, impact.longest_outage_s});
-      }
+      for (const auto& [s, impact] : run(release_is_bad))
+        c.harmful[{s, IncidentRole::bad_release}].push_back({event, weight, impact, impact});
     }
-    const bool may_depend_on_repair =
-        sources_.is_failure_mode(event) &&
-        model_.distribution(model_.failure_modes[index(event)].repair_time).memoryless_rate() &&
-        std::ranges::any_of(impacts,
-                            [&](const auto& i) { return rto_s_by_service_[i.first].has_value(); });
-    EventTrial::Impacts with_mean = may_depend_on_repair ? run(repair_takes_its_mean) : impacts;
+    EventTrial::Impacts with_mean = may_depend_on_repairs ? run(repairs_take_their_means) : impacts;
     ++c.trial_count;
     c.weights[event].add(weight, 0.0);
     for (const std::size_t s : c.services_with_roles)
@@ -339,8 +340,7 @@ class SingleEventSampler {
         c.weight_while_down[{s, role_of(c, event, s)}][event] += weight;
     }
     for (const auto& [s, impact] : impacts) {
-      c.harmful[{s, role_of(c, event, s)}].push_back(
-          {event, weight, impact, with_mean[s].longest_outage_s});
+      c.harmful[{s, role_of(c, event, s)}].push_back({event, weight, impact, with_mean[s]});
     }
   }
 
@@ -429,10 +429,7 @@ bool wants_event_trials(const Campaign& campaign) {
 SingleEvents try_single_events(const Topology* topology, const System& system,
                                const Campaign& campaign, const WarmUp& warm_up,
                                EventTrialEffort effort, const std::atomic<bool>& cancelled) {
-  SingleEvents events =
-      SingleEventSampler(system, campaign, warm_up, cancelled)
-          .sample(effort == EventTrialEffort::for_table ? kEventTrialsCpuBudget_s
-                                                        : kBriefEventTrialsCpuBudget_s);
+  SingleEvents events = SingleEventSampler(system, campaign, warm_up, cancelled).sample(effort);
   if (topology == nullptr || !campaign.measure_options.objectives.has_rto_or_rpo()) return events;
   const std::vector<Assumption> assumptions = find_assumptions(*topology);
   if (!any_has_typical_values(assumptions) || cancelled) return events;
@@ -440,7 +437,7 @@ SingleEvents try_single_events(const Topology* topology, const System& system,
       compile(with_typical_values(*topology, assumptions), system.distribution_form,
               AddManualFaultMode::no, {}, overload_effect_in(system));
   SingleEvents typical = SingleEventSampler(*typical_system, campaign, warm_up, cancelled)
-                             .sample(kBriefEventTrialsCpuBudget_s);
+                             .sample(std::min(effort, EventTrialEffort::for_verdicts));
   events.with_typical_values = std::move(typical.by_service);
   events.has_enough_trials &= typical.has_enough_trials;
   events.cpu_s += typical.cpu_s;

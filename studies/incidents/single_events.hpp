@@ -23,8 +23,8 @@ struct SingleEvents {
   double cpu_s = 0.0;                      ///< estimated
 };
 
-/// Both go on for a while if a verdict is still open.
-enum class EventTrialEffort : unsigned char { for_verdicts, for_table };
+/// `for_screening` finds only frequent misses. The others go on for a while if a verdict is open.
+enum class EventTrialEffort : unsigned char { for_screening, for_verdicts, for_table };
 
 /// A fixed number of runs should stay quick, so it gets trials only for an RTO or RPO.
 bool wants_event_trials(const Campaign& campaign);

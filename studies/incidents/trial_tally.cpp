@@ -13,11 +13,9 @@ struct HarmSums {
   double downtime_s = 0.0, outages = 0.0, lost_writes = 0.0, data_losses = 0.0, permanent = 0.0;
   double guests_down = 0.0;
   std::map<std::size_t, double> permanent_by_group;
-  std::map<ObjectiveKind, double> misses;
-  double rto_misses_with_mean_repair = 0.0;
 
   void add(const HarmfulTrial& trial) {
-    const auto& [event, w, impact, with_mean_repair_s] = trial;
+    const auto& [event, w, impact, with_mean_repairs] = trial;
     weight += w;
     add_to_histogram(outages_s, 0, {impact.longest_outage_s, w, impact.is_still_down});
     add_to_histogram(recovery_points_s, 0, {impact.recovery_point_s, w});
@@ -29,25 +27,31 @@ struct HarmSums {
     permanent += impact.groups_lost_for_good.empty() ? 0.0 : w;
     for (const std::size_t group : impact.groups_lost_for_good) permanent_by_group[group] += w;
   }
+};
 
-  void add_misses(const HarmfulTrial& trial, const Objectives& objectives,
-                  std::optional<double> rto_s) {
-    // Rounding error can make a duration that equals its limit seem to exceed it.
-    const auto weight_if_above = [&](double amount, double limit) {
-      return amount > (1.0 + 1e-7) * limit ? trial.weight : 0.0;
+/// The weight of the trials that miss each objective.
+struct MissSums {
+  struct Sum {
+    double weight = 0.0;
+    double weighted_time_s = 0.0;
+  };
+  std::map<ObjectiveKind, Sum> by_objective;
+
+  void add(const EventImpact& impact, double weight, const Objectives& objectives,
+           std::optional<double> rto_s) {
+    const auto add_to = [&](ObjectiveKind objective, double amount, double limit, double time_s) {
+      Sum& sum = by_objective[objective];
+      // Rounding error can make a duration that equals its limit seem to exceed it.
+      if (impact.groups_lost_for_good.empty() && amount <= (1.0 + 1e-7) * limit) return;
+      sum.weight += weight;
+      sum.weighted_time_s += weight * time_s;
     };
-    const EventImpact& impact = trial.impact;
-    const double all = impact.groups_lost_for_good.empty() ? 0.0 : kNever;
-    if (const auto limit = objectives.rpo_writes) {
-      // Without a write rate, a loss shows only in its recovery point.
-      const double lost = *limit == 0 ? impact.recovery_point_s : impact.lost_writes;
-      misses[ObjectiveKind::rpo_writes] += weight_if_above(all + lost, *limit);
-    }
-    if (const auto limit_s = objectives.rpo_s)
-      misses[ObjectiveKind::rpo_time] += weight_if_above(all + impact.recovery_point_s, *limit_s);
-    if (!rto_s) return;
-    misses[ObjectiveKind::rto] += weight_if_above(impact.longest_outage_s, *rto_s);
-    rto_misses_with_mean_repair += weight_if_above(trial.outage_with_mean_repair_s, *rto_s);
+    const double age_s = impact.recovery_point_s;
+    // Without a write rate, a loss shows only in its recovery point.
+    if (const auto limit = objectives.rpo_writes)
+      add_to(ObjectiveKind::rpo_writes, *limit == 0 ? age_s : impact.lost_writes, *limit, age_s);
+    if (objectives.rpo_s) add_to(ObjectiveKind::rpo_time, age_s, *objectives.rpo_s, age_s);
+    if (rto_s) add_to(ObjectiveKind::rto, impact.longest_outage_s, *rto_s, impact.longest_outage_s);
   }
 };
 
@@ -91,10 +95,13 @@ std::vector<std::vector<EventSourceId>> TrialTally::split(std::vector<EventSourc
 void TrialTally::fill(const std::vector<EventSourceId>& events, double confidence,
                       Incident& row) const {
   HarmSums sums;
+  MissSums as_drawn, with_mean_repairs;
+  const Objectives& objectives = campaign.measure_options.objectives;
   for (const HarmfulTrial& trial : harmful) {
     if (!std::ranges::binary_search(events, trial.event)) continue;
     sums.add(trial);
-    sums.add_misses(trial, campaign.measure_options.objectives, rto_s);
+    as_drawn.add(trial.impact, trial.weight, objectives, rto_s);
+    with_mean_repairs.add(trial.with_mean_repairs, trial.weight, objectives, rto_s);
   }
   const auto quantiles = [&](WeightedHistogram histogram, double total) {
     if (total > sums.weight) add_to_histogram(histogram, 0, {0.0, total - sums.weight});
@@ -115,15 +122,17 @@ void TrialTally::fill(const std::vector<EventSourceId>& events, double confidenc
   row.lost_writes_per_year = per_year * sums.lost_writes;
   row.data_losses_per_year = per_year * sums.data_losses;
   row.permanent_losses_per_year = per_year * sums.permanent;
-  for (const auto& [objective, weight] : sums.misses) {
+  const auto share_of = [&](ObjectiveKind objective, double weight) {
     const double total = objective == ObjectiveKind::rto ? while_up : trials.x;
     const double size = effective_sample_size(trials) * total / trials.x;
-    const double share = std::min(1.0, weight / total);
-    row.miss_shares[objective] = estimate_proportion(share * size, size, confidence);
-    if (objective != ObjectiveKind::rto) continue;
-    row.is_decided_by_repair_distribution =
-        (share > kToleratedMissShare) !=
-        (sums.rto_misses_with_mean_repair > kToleratedMissShare * total);
+    return estimate_proportion(std::min(1.0, weight / total) * size, size, confidence);
+  };
+  for (const auto& [objective, sum] : as_drawn.by_objective)
+    row.miss_shares[objective] = share_of(objective, sum.weight);
+  for (const auto& [objective, sum] : with_mean_repairs.by_objective) {
+    row.misses_with_mean_repairs[objective] = {
+        .share = share_of(objective, sum.weight),
+        .mean_s = sum.weight > 0 ? sum.weighted_time_s / sum.weight : 0.0};
   }
 }
 

@@ -10,7 +10,7 @@ struct HarmfulTrial {
   EventSourceId event{};
   double weight = 0.0;
   EventImpact impact = {};
-  double outage_with_mean_repair_s = 0.0;  ///< if the repair had taken its mean time
+  EventImpact with_mean_repairs = {};
 };
 
 /// By event: `x` is the weight of all its trials, and `y` of those that found the service down.

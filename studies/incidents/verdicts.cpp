@@ -5,19 +5,17 @@
 namespace nines {
 namespace {
 
-using EventStatus = EventVerdict::Status;
-
 std::vector<EventVerdict> misses_in(const SingleEvents::RowsByService& by_service,
                                     const System& system, const Objectives& objectives) {
   std::vector<EventVerdict> misses;
   for (const auto& [service, rows] : by_service) {
     for (const auto& [kind, row] : rows) {
       for (const auto& [objective, share] : row.miss_shares) {
-        if (!row.is_covered || share.high <= kToleratedMissShare) continue;
+        const Verdict verdict = row.misses_of(objective).verdict();
+        if (!row.is_covered || verdict == Verdict::met) continue;
         if (objective == ObjectiveKind::rto && has_assumed_outage_length(system, row)) continue;
         misses.push_back(
-            {share.low > kToleratedMissShare ? EventStatus::missed : EventStatus::not_shown, row,
-             *objectives.find(objective, system.services[service].name)});
+            {verdict, row, *objectives.find(objective, system.services[service].name)});
       }
     }
   }
@@ -26,10 +24,9 @@ std::vector<EventVerdict> misses_in(const SingleEvents::RowsByService& by_servic
 
 auto gravity_of(const EventVerdict& miss) {
   const Incident& row = *miss.worst;
-  const bool is_rpo = miss.objective.is_rpo();
   return std::tuple(miss.status, miss.needs_typical_values,
-                    is_rpo && row.loses_data_for_good() ? row.permanent_losses_per_year : 0.0,
-                    is_rpo ? row.recovery_point_s.bad : row.outage_s.bad);
+                    row.loses_data_for_good() ? row.permanent_losses_per_year : 0.0,
+                    miss.objective.is_rpo() ? row.recovery_point_s.bad : row.outage_s.bad);
 }
 
 }  // namespace
@@ -47,8 +44,8 @@ std::vector<EventVerdict> find_event_misses(const System& system, const Objectiv
                                             const SingleEvents& events) {
   std::vector<EventVerdict> misses = misses_in(events.by_service, system, objectives);
   for (EventVerdict& typical : misses_in(events.with_typical_values, system, objectives)) {
-    if (typical.status != EventStatus::missed) continue;
-    typical.status = EventStatus::not_shown;
+    if (typical.status != Verdict::missed) continue;
+    typical.status = Verdict::not_shown;
     typical.needs_typical_values = true;
     misses.push_back(std::move(typical));
   }
@@ -61,18 +58,18 @@ EventVerdict worst_event_verdict(const std::vector<EventVerdict>& misses,
   for (const EventVerdict& miss : misses) {
     if (miss.objective.kind != objective.kind ||
         (!objective.subject.empty() && objective.subject != miss.objective.subject) ||
-        (!events.has_enough_trials && miss.status != EventStatus::missed))
+        (!events.has_enough_trials && miss.status != Verdict::missed))
       continue;
     EventVerdict worst = miss;
     for (const EventVerdict& other : misses) {
-      if (&other != &miss && other.status == EventStatus::missed &&
+      if (&other != &miss && other.status == Verdict::missed &&
           other.objective.kind == objective.kind &&
           other.objective.subject == miss.objective.subject)
         ++worst.other_miss_count;
     }
     return worst;
   }
-  return {events.has_enough_trials ? EventStatus::met : EventStatus::not_shown, {}, objective};
+  return {events.has_enough_trials ? Verdict::met : Verdict::not_shown, {}, objective};
 }
 
 }  // namespace nines

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
@@ -21,46 +23,6 @@ namespace {
 constexpr std::uint64_t kMinNonzeroRuns = 100;  // with fewer, the sequential test is unreliable
 // The sequential test alone may compare two designs only if their costs differ in this many blocks.
 constexpr std::size_t kMinDifferingBlocks = 20;
-
-std::uint64_t count_nonzero_runs(const RunsSummary& summary, std::size_t service,
-                                 ComparedMeasure measure) {
-  const ServiceSummary& s = summary.service(service);
-  switch (measure) {
-    case ComparedMeasure::unavailability:
-      return s.runs_with_downtime;
-    case ComparedMeasure::outages_per_year:
-      return s.runs_with_outage;
-    case ComparedMeasure::failed_requests_per_year:
-      return s.failed_requests.runs_added;
-    case ComparedMeasure::cost_per_year:
-      return summary.costs.total.runs_added;
-    case ComparedMeasure::lost_writes_per_year:
-      break;
-  }
-  std::uint64_t runs = 0;  // the most runs with lost writes in any one group
-  for (const GroupSummary& group : summary.groups)
-    runs = std::max(runs, group.write_loss_events.runs_added);
-  return runs;
-}
-
-/// Returns how many runs inform the estimate of `measure`: those with a non-zero value or, with
-/// rare-event sampling, the effective sample size, since nearly every run then contributes.
-double count_effective_runs(const DesignResultAccumulator& result, std::size_t service,
-                            ComparedMeasure measure) {
-  const CampaignOutcome& outcome = result.outcome();
-  if (!result.per_block_means().uses_rare_event_blocks())
-    return static_cast<double>(count_nonzero_runs(outcome.summary, service, measure));
-  const ServiceSummary& s = outcome.rare_event_summary->services[service];
-  if (measure == ComparedMeasure::outages_per_year) return effective_sample_size(s.outage_counts);
-  if (measure == ComparedMeasure::failed_requests_per_year)
-    return effective_sample_size(s.failed_requests);
-  if (measure != ComparedMeasure::lost_writes_per_year)
-    return effective_sample_size(s.downtime_and_outage_sums);
-  BivariateRunSums lost;
-  for (const GroupSummary& group : outcome.rare_event_summary->groups)
-    lost.merge(group.lost_writes);
-  return effective_sample_size(lost);
-}
 
 /// True while a design's downtime is undersampled and rare-event sampling has used under 1 CPU s.
 bool needs_more_rare_event_blocks(const DesignResultAccumulator& result) {
@@ -97,109 +59,10 @@ bool rare_events_change_estimates(const Estimates& estimates) {
          std::ranges::any_of(estimates.groups, group_has_impact);
 }
 
-/// Returns the assumed size of a write loss that no run has observed: the writes offered during the
-/// longest mean repair time or the longest mean replication lag, whichever is longer.
-double assumed_writes_per_loss(const System& system,
-                               const CompiledGroup::ReplicationMeasures& replication,
-                               double horizon_s) {
-  const double assumed_s =
-      std::min(std::max(system.longest_mean_recovery_s, replication.max_mean_lag_s), horizon_s);
-  double loss = 0.0;
-  for (const WriteSource& writes : replication.writes) {
-    loss += writes.offered_per_s * writes.write_share * assumed_s;
-  }
-  return loss;
-}
-
-/// Returns the yearly lost writes of all groups. The upper limit is finite even with no losses.
-Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
-                                    const RunsSummary& summary, double confidence) {
-  const double horizon_s = summary.total_simulated_s / static_cast<double>(summary.runs);
-  Estimate total{0.0, 0.0, 0.0};
-  for (const GroupEstimates& group : estimates.groups) {
-    const auto& losses = group.losses;
-    if (!losses || !losses->has_write_rate) continue;
-    const auto compiled = std::ranges::find(system.groups, group.name, &CompiledGroup::name);
-    Estimate group_loss = losses->lost_writes_per_year;
-    if (!std::isfinite(group_loss.high)) {
-      group_loss.high = zero_event_upper_bound(summary.runs, confidence) * kYear_s / horizon_s *
-                        assumed_writes_per_loss(system, *compiled->replication_measures, horizon_s);
-      group_loss.high = std::max(group_loss.high, group_loss.value);
-    }
-    total = {total.value + group_loss.value, total.low + group_loss.low,
-             total.high + group_loss.high};
-  }
-  return total;
-}
-
 /// Upper limit on the hypothesis tests of one design, whose sample grows 25 % between two tests.
 constexpr double kMaxInterimTests = 100.0;
-/// Share of the error probability spent on interim intervals; the sequential test gets the rest.
+/// Share of the error probability for costs that interim intervals get, beside the sequential test.
 constexpr double kIntervalErrorShare = 0.1;
-
-enum class BoundTestOutcome : unsigned char { undecided, satisfied, violated };
-
-/// Tests a design's confidence intervals against bounds, with a one-sided error probability. The
-/// intervals are expensive, so they are computed on first use.
-class ConfidenceIntervalBoundChecker {
- public:
-  ConfidenceIntervalBoundChecker(const DesignResultAccumulator& result, double error_rate)
-      : design_result_(result), error_probability_(error_rate) {}
-
-  BoundTestOutcome test_against_bound(std::size_t service, ComparedMeasure measure, double bound) {
-    const std::optional<Estimate> e = estimate_for(service, measure);
-    return !e                 ? BoundTestOutcome::undecided
-           : e->high <= bound ? BoundTestOutcome::satisfied
-           : e->low >= bound  ? BoundTestOutcome::violated
-                              : BoundTestOutcome::undecided;
-  }
-  /// Tests a bound on every service or group. Used if its measure is not recorded per block.
-  BoundTestOutcome test_against_bound(const MeasureBound& overall_bound) {
-    const auto bound_estimates = estimates_for_bound(overall_bound, estimates());
-    if (bound_estimates.empty()) {
-      throw std::invalid_argument(
-          fmt::format("'objectives' sets a limit on {}, but a design does not have that measure",
-                      overall_bound.measure));
-    }
-    bool all_meet = true;
-    for (const auto& [service_bound, e] : bound_estimates) {
-      const MeasureBound& bound = *service_bound;
-      // Negate lower limits, so that smaller is always better.
-      const double sign = bound.is_minimum ? -1.0 : 1.0;
-      const double best = !e ? 0.0 : sign * (bound.is_minimum ? e->high : e->low);
-      const double worst = !e ? 0.0 : sign * (bound.is_minimum ? e->low : e->high);
-      if (e && best > sign * bound.limit && worst > sign * bound.limit + bound.tolerance) {
-        return BoundTestOutcome::violated;
-      }
-      all_meet = all_meet && e && worst <= sign * bound.limit + bound.tolerance;
-    }
-    return all_meet ? BoundTestOutcome::satisfied : BoundTestOutcome::undecided;
-  }
-
-  const Estimates& estimates() {
-    if (estimates_) return *estimates_;
-    const CompiledDesign& design = design_result_.compiled_design();
-    Campaign adjusted = design.campaign;
-    adjusted.confidence = 1.0 - 2.0 * error_probability_;
-    return estimates_.emplace(
-        interim_estimates(*design.system, adjusted, design_result_.outcome()));
-  }
-
- private:
-  /// Returns the estimate that a bound applies to. Lost writes are summed over all groups.
-  std::optional<Estimate> estimate_for(std::size_t service, ComparedMeasure measure) {
-    const System& system = *design_result_.compiled_design().system;
-    if (measure == ComparedMeasure::lost_writes_per_year) {
-      return estimate_total_lost_writes(system, estimates(), design_result_.summary(),
-                                        1.0 - 2.0 * error_probability_);
-    }
-    return compared_estimate(estimates(), service, measure);
-  }
-
-  const DesignResultAccumulator& design_result_;
-  double error_probability_;
-  std::optional<Estimates> estimates_;
-};
 
 }  // namespace
 
@@ -258,27 +121,38 @@ void PlanScheduler::process_completed_round() {
           std::max(design->unavailability, sum / static_cast<double>(block_means.size()));
     }
     design->mean_cost_per_year = design->estimate_cost_per_year();
-    if (design->verdict == DesignVerdict::undecided) decide_feasibility(*design);
+    if (design->status == DesignStatus::undecided) decide_feasibility(*design);
     if (design->awaits_event_verdict() && design->result->single_events())
       judge_single_events(*design);
   }
-  if (std::ranges::none_of(design_states_, &DesignState::is_contender)) {
-    for (const auto& design : design_states_) design->is_set_aside = false;
+  for (;;) {
+    if (request_event_trials_of_cheapest()) return;
+    DesignState* const best = next_design_to_confirm();
+    if (best == nullptr) break;
+    // The runs may have missed rare, long outages, and know nothing of typical values.
+    if (use_rare_event_sampling_if_needed(*best) || start_rare_event_check(*best) ||
+        confirm_verdict(*best))
+      return;
   }
-  if (request_event_trials_of_cheapest()) return;
-  // The runs may have missed rare, long outages, so check the cheapest feasible design with
-  // rare-event sampling before it eliminates other designs.
-  DesignState* best = nullptr;
-  for (const auto& design : design_states_) {
-    if (design->may_eliminate_others() &&
-        (best == nullptr || design->mean_cost_per_year < best->mean_cost_per_year))
-      best = design.get();
-  }
-  if (best != nullptr &&
-      (use_rare_event_sampling_if_needed(*best) || start_rare_event_check(*best)))
-    return;
   eliminate_costlier_designs();
   schedule_next_round();
+}
+
+/// Returns the cheapest feasible design or, once that is confirmed, one that would eliminate it.
+PlanScheduler::DesignState* PlanScheduler::next_design_to_confirm() {
+  std::vector<DesignState*> feasible;
+  for (const auto& design : design_states_) {
+    if (design->is_feasible()) feasible.push_back(design.get());
+  }
+  sort_stably(feasible, {}, [](const DesignState* d) {
+    return std::pair(d->mean_cost_per_year, d->unavailability);
+  });
+  for (DesignState* const design : feasible) {
+    if (!design->is_confirmed &&
+        (design == feasible.front() || !may_be_cheaper(*feasible.front(), *design)))
+      return design;
+  }
+  return nullptr;
 }
 
 /// Samples a design's rare failures and, if they matter, tests its feasibility again with
@@ -294,7 +168,7 @@ bool PlanScheduler::start_rare_event_check(DesignState& design) {
       !rare_events_change_estimates(result.estimates(EstimateDetail::means)))
     return false;
   result.use_rare_event_sampling();
-  design.verdict = DesignVerdict::undecided;
+  design.status = DesignStatus::undecided;
   // With no blocks pending, no worker's result will end this round, so process the round now.
   if (!result.has_pending_blocks()) process_completed_round();
   return true;
@@ -319,112 +193,69 @@ bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
           kMaxInitialPlainRuns;
   if (design.plain_monte_carlo_suffices) return false;
   result.use_rare_event_sampling();
-  design.verdict = DesignVerdict::undecided;
+  design.status = DesignStatus::undecided;
   return true;
 }
 
-/// Returns true if P(no RTO or RPO violation in the asset lifetime) meets the required minimum, and
-/// marks the design infeasible if it is clearly lower. Interim tests split the error probability.
-bool PlanScheduler::decide_rto_and_rpo_feasibility(DesignState& design) const {
-  const CompiledDesign& compiled = design.result->compiled_design();
-  const double confidence = 1.0 - 2.0 * feasibility_error_probability_ / kMaxInterimTests;
-  const double required = settings_.required_share_of_lifetimes;
-  bool all_meet = true;
-  for (const Objective& objective : recovery_objectives(compiled.campaign.measure_options)) {
-    const Estimate met = estimate_share_of_lifetimes_met(compiled, design.result->summary(),
-                                                         objective.kind, confidence);
-    if (met.high < required) {
-      design.mark_infeasible(key_of(objective.kind));
-      return false;
-    }
-    all_meet = all_meet && met.low >= required - settings_.relative_tolerance * (1.0 - required);
-  }
-  return all_meet;
-}
-
-/// Returns true if enough windows meet each SLO, and marks the design infeasible if clearly too few
-/// do. A mean within the error budget does not imply that.
-bool PlanScheduler::decide_slo_window_feasibility(DesignState& design) const {
-  if (!design.result->compiled_design().campaign.measure_options.objectives.window_s) return true;
-  ConfidenceIntervalBoundChecker test(*design.result,
-                                      feasibility_error_probability_ / kMaxInterimTests);
-  bool all_meet = true;
-  for (const ObjectiveResult& slo : evaluate_slo_windows(settings_, test.estimates())) {
-    const Estimate& met = *slo.share_of_windows_met;
-    if (met.high < slo.required_share) {
-      design.mark_infeasible(slo.measure);
-      return false;
-    }
-    const double tolerance = settings_.relative_tolerance * (1.0 - slo.required_share);
-    all_meet = all_meet && met.low >= slo.required_share - tolerance;
-  }
-  return all_meet;
-}
-
-/// Marks a design feasible if it meets all objectives, and infeasible if it misses one. The first
-/// stage uses only confidence intervals, which decide clear cases faster than the sequential test.
+/// The screening looks at the intervals once. Later, the many interim looks share half of the error
+/// probability, and the last look, when more runs are not worthwhile, gets the other half.
 void PlanScheduler::decide_feasibility(DesignState& design) {
-  const CompiledDesign& compiled = design.result->compiled_design();
-  const bool is_screening = design.result->merged_block_count() <= screening_block_count_;
-  ConfidenceIntervalBoundChecker stage_test(
-      *design.result, is_screening ? screening_error_probability_ : feasibility_error_probability_);
-  ConfidenceIntervalBoundChecker interim_test(
-      *design.result, kIntervalErrorShare * feasibility_error_probability_ / kMaxInterimTests);
-  const auto test_bound = [&](std::size_t s, ComparedMeasure measure,
-                              const MeasureBound& service_bound) {
-    const std::vector<double>& values =
-        design.result->per_block_means().rare_event_or_plain_means(s, measure);
-    const SequentialTestStatistic partial =
-        compute_sequential_test_statistic(values, values.size(), service_bound.limit);
-    const double half_width =
-        is_screening
-            ? 0.0
-            : continuation_half_width(partial, service_bound.tolerance,
-                                      (1.0 - kIntervalErrorShare) * feasibility_error_probability_);
-    BoundTestOutcome side = partial.sum <= -half_width  ? BoundTestOutcome::satisfied
-                            : partial.sum >= half_width ? BoundTestOutcome::violated
-                                                        : BoundTestOutcome::undecided;
-    const bool has_enough_runs =
-        !is_screening && count_effective_runs(*design.result, s, measure) >= kMinNonzeroRuns;
-    if (side != BoundTestOutcome::undecided && !has_enough_runs &&
-        stage_test.test_against_bound(s, measure, service_bound.limit) != side) {
-      side = BoundTestOutcome::undecided;
-    }
-    // Rare, large values slow the sequential test, so a confidence interval decides clear cases.
-    if (side == BoundTestOutcome::undecided && !is_screening)
-      side = interim_test.test_against_bound(s, measure, service_bound.limit);
-    return side;
+  const auto decides = [&](const std::vector<LimitedFigure>& figures) {
+    const auto worst = std::ranges::max_element(figures, {}, &LimitedFigure::verdict);
+    if (worst == figures.end() || worst->verdict() == Verdict::met)
+      design.status = DesignStatus::feasible;
+    else if (worst->verdict() == Verdict::missed)
+      design.mark_infeasible(worst->objective);
+    return design.status != DesignStatus::undecided;
   };
-  bool all_meet = decide_rto_and_rpo_feasibility(design);
-  if (design.verdict == DesignVerdict::infeasible) return;
-  for (const MeasureBound& bound : settings_.bounds) {
-    const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
-    if (!measure) {
-      const BoundTestOutcome side =
-          (is_screening ? stage_test : interim_test).test_against_bound(bound);
-      all_meet = all_meet && side == BoundTestOutcome::satisfied;
-      if (side == BoundTestOutcome::violated) return design.mark_infeasible(bound.measure);
-      continue;
-    }
-    for (std::size_t s = 0; s < compiled.system->services.size(); ++s) {
-      const CompiledService& service = compiled.system->services[s];
-      if (service.parent_service_index || !has_measure(*compiled.system, service, *measure))
-        continue;
-      const MeasureBound& service_bound = bound.for_service(service.name);
-      const BoundTestOutcome side = test_bound(s, *measure, service_bound);
-      if (side == BoundTestOutcome::violated) return design.mark_infeasible(bound.measure);
-      const std::optional<MeasureBound> request_bound =
-          bound_on_failed_requests(*design.result, s, service_bound);
-      const BoundTestOutcome request_side =
-          request_bound ? test_bound(s, ComparedMeasure::failed_requests_per_year, *request_bound)
-                        : BoundTestOutcome::satisfied;
-      if (request_side == BoundTestOutcome::violated)
-        return design.mark_infeasible(kRequestAvailabilityKey);
-      all_meet = all_meet && side == BoundTestOutcome::satisfied &&
-                 request_side == BoundTestOutcome::satisfied;
-    }
+  const auto figures_at = [&](double error_probability) {
+    return find_limited_figures(settings_, *design.result, error_probability);
+  };
+  const bool is_screening = design.result->merged_block_count() <= screening_block_count_;
+  if (is_screening) return static_cast<void>(decides(figures_at(screening_error_probability_)));
+  const double error = 0.5 * feasibility_error_probability_;
+  const std::vector<LimitedFigure> interim = figures_at(error / kMaxInterimTests);
+  if (decides(interim)) return;
+  const std::vector<LimitedFigure> last = figures_at(error);
+  const bool is_precise =
+      std::ranges::equal(interim, last, [](const auto& early, const auto& late) {
+        return early.verdict() == Verdict::met ||
+               late.figure.high - late.figure.low <= late.tolerance;
+      });
+  if ((is_precise || !design.is_below_run_limit()) && !decides(last) && is_precise)
+    design.status = DesignStatus::not_shown;
+}
+
+/// Judges the whole assessment of a feasible design, which then is confirmed, not shown or
+/// infeasible. Returns true if the caller must first wait for more blocks.
+bool PlanScheduler::confirm_verdict(DesignState& design) {
+  constexpr int kMaxDoublings = 4;
+  DesignResultAccumulator& result = *design.result;
+  if (design.is_confirmed) return false;
+  if (result.request_runs_to_pair()) return true;
+  result.request_typical_runs();
+  if (assesses_listed_designs_) request_blocks_for_assessment(design, true);
+  if (result.has_pending_blocks()) return true;
+  const Assessment assessment = result.assessment(EstimateDetail::means);
+  const auto needs_only_runs = [](const ObjectiveEstimate& o) {
+    return o.is_rto_or_rpo()
+               ? judge(o) == judge_runs(o) && verdict_of(o) != Verdict::missed
+               : contains(std::array{VerdictReason::none, VerdictReason::mean_undecided,
+                                     VerdictReason::share_undecided, VerdictReason::too_few_runs},
+                          judge(o));
+  };
+  const auto worst = std::ranges::max_element(assessment.objectives, {}, judge);
+  design.is_confirmed = verdict_of(assessment) == Verdict::met;
+  if (design.is_confirmed) return false;
+  if (verdict_of(*worst) == Verdict::missed) {
+    design.mark_infeasible(missed_objective_key(*worst));
+  } else if (std::ranges::all_of(assessment.objectives, needs_only_runs) &&
+             design.is_below_run_limit() && ++design.doublings_to_confirm <= kMaxDoublings) {
+    result.request_blocks_up_to(2 * result.merged_block_count());
+  } else {
+    design.status = DesignStatus::not_shown;
   }
-  if (decide_slo_window_feasibility(design) && all_meet) design.verdict = DesignVerdict::feasible;
+  return result.has_pending_blocks();
 }
 
 /// Returns true if `a` costs so much more than `b` that the sequential test need not finish. Until
@@ -476,7 +307,7 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
   if (clearly_costs_more(a, b, partial, differing_blocks)) return false;
   if (differing_blocks < kMinDifferingBlocks) {
     const auto nonzero_runs = [](const DesignState& design) {
-      return count_nonzero_runs(design.result->summary(), 0, ComparedMeasure::cost_per_year);
+      return design.result->summary().costs.total.runs_added;
     };
     if (std::min(nonzero_runs(a), nonzero_runs(b)) < kMinNonzeroRuns) {
       const double most_saved = b.cost_interval(cost_test_error_probability_).high -
@@ -555,8 +386,8 @@ void PlanScheduler::eliminate_costlier_designs() {
   for (const auto& a : design_states_) {
     if (!a->is_contender()) continue;
     for (const auto& b : design_states_) {
-      if (a == b || !b->may_eliminate_others() || may_be_cheaper(*a, *b)) continue;
-      a->verdict = DesignVerdict::costs_more;
+      if (a == b || !b->is_feasible() || !b->is_confirmed || may_be_cheaper(*a, *b)) continue;
+      a->status = DesignStatus::costs_more;
       break;
     }
   }
@@ -571,9 +402,11 @@ void PlanScheduler::schedule_next_round() {
   std::vector<DesignState*> at_run_limit;
   for (const auto& design : design_states_) {
     if (!design->is_contender()) continue;
-    if (design->verdict == DesignVerdict::undecided && !design->is_below_run_limit()) {
+    if (design->status == DesignStatus::undecided && !design->is_below_run_limit()) {
       at_run_limit.push_back(design.get());
-    } else if (cheapest == nullptr || design->mean_cost_per_year < cheapest->mean_cost_per_year) {
+    } else if (cheapest == nullptr ||
+               std::pair(design->mean_cost_per_year, design->unavailability) <
+                   std::pair(cheapest->mean_cost_per_year, cheapest->unavailability)) {
       if (cheapest != nullptr) others.push_back(cheapest);
       cheapest = design.get();
     } else {
@@ -590,7 +423,7 @@ void PlanScheduler::schedule_next_round() {
         next_precision_check_block(design.result->merged_block_count()));
   };
   bool has_work = false;
-  if (cheapest != nullptr && cheapest->verdict == DesignVerdict::undecided) {
+  if (cheapest != nullptr && cheapest->status == DesignStatus::undecided) {
     has_work = request_more(*cheapest, next_block_count(*cheapest));
   } else if (cheapest != nullptr) {
     // The cheapest design is feasible, but others may still be cheaper. Designs with fewer blocks
@@ -610,7 +443,7 @@ void PlanScheduler::schedule_next_round() {
   if (has_work) return;
   is_decided_ = true;
   hit_run_limit_ = !at_run_limit.empty() || !others.empty();
-  chosen_index_ = cheapest != nullptr ? cheapest->design_index : best_design_so_far();
+  if (cheapest != nullptr && cheapest->is_confirmed) chosen_index_ = cheapest->design_index;
   request_blocks_for_assessment();
 }
 
@@ -624,44 +457,9 @@ std::optional<std::size_t> PlanScheduler::best_design_so_far() const {
     if (!design->is_contender() || design->result->merged_block_count() == 0 ||
         design->awaits_event_verdict())
       continue;
-    const CompiledDesign& compiled = design->result->compiled_design();
-    bool seems_feasible =
-        !compiled.campaign.measure_options.objectives.window_s ||
-        std::ranges::all_of(
-            evaluate_slo_windows(settings_, design->result->estimates(EstimateDetail::means)),
-            [](const ObjectiveResult& slo) {
-              return slo.share_of_windows_met->value >= slo.required_share;
-            });
-    for (const Objective& objective : recovery_objectives(compiled.campaign.measure_options)) {
-      seems_feasible =
-          seems_feasible && estimate_share_of_lifetimes_met(compiled, design->result->summary(),
-                                                            objective.kind, settings_.confidence)
-                                    .value >= settings_.required_share_of_lifetimes;
-    }
-    for (const MeasureBound& bound : settings_.bounds) {
-      const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
-      if (!measure) {
-        for (const auto& [service_bound, e] :
-             estimates_for_bound(bound, design->result->estimates(EstimateDetail::means))) {
-          const bool is_within_limit = !e || (bound.is_minimum ? e->value >= service_bound->limit
-                                                               : e->value <= service_bound->limit);
-          seems_feasible = seems_feasible && is_within_limit;
-        }
-        continue;
-      }
-      const auto& services = compiled.system->services;
-      for (std::size_t s = 0; s < services.size(); ++s) {
-        if (services[s].parent_service_index ||
-            !has_measure(*compiled.system, services[s], *measure))
-          continue;
-        const std::vector<double>& values =
-            design->result->per_block_means().rare_event_or_plain_means(s, *measure);
-        seems_feasible =
-            seems_feasible && compute_sequential_test_statistic(
-                                  values, values.size(), bound.for_service(services[s].name).limit)
-                                      .sum <= 0.0;
-      }
-    }
+    const bool seems_feasible = std::ranges::all_of(
+        find_limited_figures(settings_, *design->result, screening_error_probability_),
+        [](const LimitedFigure& limited) { return limited.figure.value <= limited.limit; });
     if (seems_feasible && (best == nullptr || sort_key(*design) < sort_key(*best)))
       best = design.get();
   }

@@ -18,9 +18,11 @@
 
 namespace nines {
 
-enum class DesignVerdict : unsigned char {
+/// How far the selection has come with a design.
+enum class DesignStatus : unsigned char {
   undecided,   ///< too few runs to tell whether the design meets the objectives
   feasible,    ///< meets all objectives
+  not_shown,   ///< more runs would not show that, or an objective rests on an assumption
   infeasible,  ///< misses an objective, or is invalid
   costs_more,  ///< eliminated because a feasible design is cheaper
 };
@@ -32,26 +34,15 @@ struct ObjectiveResult {
   bool is_minimum = false;       ///< true: `limit` is a lower limit; false: an upper limit
   std::optional<Estimate> mean;  ///< the worst service's mean; nullopt if a share is judged
   std::optional<Estimate> share_of_years_met;
-  /// Probability of no RTO or RPO violation in the asset lifetime. Nullopt for other objectives.
-  std::optional<Estimate> share_of_lifetimes_met = {};
-  double required_share = kDefaultRequiredShareOfRuns;  ///< `share_met()` must be at least this
-
+  double required_share = 0.0;                        ///< `share_met()` must be at least this
   std::optional<Estimate> share_of_windows_met = {};  ///< for an SLO with a window of `window_s`
   double window_s = 0.0;
+  Verdict verdict = Verdict::not_shown;
 
-  /// Returns the result of an SLO that has a window.
-  static ObjectiveResult per_window(const ObjectiveEstimate& slo) {
-    return {.measure = key_of(slo.kind),
-            .limit = slo.target,
-            .is_minimum = true,
-            .mean = {},
-            .share_of_years_met = {},
-            .share_of_windows_met = slo.effective_met_probability(),
-            .window_s = *slo.window_s};
-  }
+  /// Returns the result of an objective that requires a share of the years or windows.
+  static ObjectiveResult of_share(const ObjectiveEstimate& objective);
   std::optional<Estimate> share_met() const {
-    if (share_of_windows_met) return share_of_windows_met;
-    return share_of_lifetimes_met ? share_of_lifetimes_met : share_of_years_met;
+    return share_of_windows_met ? share_of_windows_met : share_of_years_met;
   }
 };
 
@@ -64,7 +55,8 @@ struct DesignAssessment {
   std::size_t design_index = 0;
   Message invalid_reason;  ///< empty if the design is valid
   std::uint64_t runs = 0;
-  DesignVerdict verdict = DesignVerdict::undecided;
+  DesignStatus status = DesignStatus::undecided;
+  Verdict verdict = Verdict::not_shown;  ///< on all objectives and rules
   Assessment estimates;
   double cost_per_year = 0.0;
   double unavailability = 0.0;  ///< the worst service's value; overload counts as downtime
@@ -76,12 +68,7 @@ struct DesignAssessment {
   std::optional<double> yearly_cost_above_chosen_design;
   std::optional<OverloadCause> overload_cause;  ///< set if overload causes most of the downtime
   std::string missed_objective;                 ///< a key such as "rto_s"; empty if none is known
-  /// False if an objective passes, but is not shown to be met; see `is_shown`.
-  bool are_objectives_shown = true;
-  /// False if the design is undecided, or if rare causes that were not sampled may make it miss.
-  bool has_enough_runs = true;
-  bool is_set_aside = false;  ///< see `SearchSummary::designs_not_shown`
-  bool is_listed = false;     ///< chosen, one of few designs, on the Pareto front, or a near miss
+  bool is_listed = false;  ///< chosen, one of few designs, on the Pareto front, or a near miss
   bool is_pareto_optimal = false;  ///< no other design is estimated cheaper and more available
 };
 
@@ -95,31 +82,26 @@ struct PlanResult {
   double cost_tolerance_per_year = 0.0;  ///< yearly costs that differ by less count as equal
 };
 
-/// Selects the cheapest feasible design in two stages. Screening gives every design a few blocks,
-/// and decides the designs whose confidence intervals exclude the bounds [1]. A fully sequential
-/// stage then samples the cheapest remaining design until it is decided, then the next cheapest.
+/// Selects the cheapest design that is shown to meet the objectives, in two stages. Screening gives
+/// every design a few blocks, and decides those whose confidence intervals exclude the limits [1].
+/// The cheapest remaining design is then sampled until it is decided, then the next cheapest.
 ///
-/// A sequential test ends when a partial sum over blocks leaves a triangular continuation region.
-/// For feasibility the terms are a measure minus its bound (procedure F of [2]); for cost they are
-/// differences of two designs under common random numbers [3]. Variances are updated from all
-/// blocks (KN++ [4]), so the confidence level holds asymptotically. Rare outages are far from
-/// normal, so a partial sum decides alone only after 100 runs with a non-zero value (for cost, 20
-/// blocks that differ). Until then, confidence intervals that allow for unobserved events must
-/// agree. In a slow plan, cost intervals that do not overlap also decide. The error probability is
-/// split evenly over the tests (Bonferroni).
+/// A design is decided when its intervals exclude the limits. If one still spans its limit when it
+/// is narrower than the tolerance, the design is not shown. The cheapest feasible design also gets
+/// trials of single events, rare-event sampling and typical values, and must pass `judge` before it
+/// eliminates others. An overloaded service is down, unless it sets `serves_at_least`.
 ///
-/// `rto` and `rpo` are tested by the confidence interval of the share of asset lifetimes without a
-/// violation, and with `covers` also by trials of single events. Failed requests count against
-/// availability. An overloaded service is down, unless it sets `serves_at_least`. Ties in cost go
-/// to the lower downtime. Invalid designs are infeasible.
+/// Costs are compared under common random numbers by a fully sequential test [2], with variances
+/// from all blocks (KN++ [3]), so the confidence level holds asymptotically. Rare outages are far
+/// from normal, so it decides alone only after 20 blocks that differ. In a slow plan, cost
+/// intervals that do not overlap also decide. Ties go to the lower downtime. The error probability
+/// is split evenly over the tests (Bonferroni).
 ///
 /// [1] Nelson, Swann, Goldsman and Song, "Simple procedures for selecting the best simulated system
 ///     when the number of alternatives is large", Operations Research 49, 2001.
-/// [2] Andradóttir and Kim, "Fully sequential procedures for comparing constrained systems via
-///     simulation", Naval Research Logistics 57, 2010.
-/// [3] Kim and Nelson, "A fully sequential procedure for indifference-zone selection in
+/// [2] Kim and Nelson, "A fully sequential procedure for indifference-zone selection in
 ///     simulation", ACM TOMACS 11, 2001.
-/// [4] Goldsman, Kim, Marshall and Nelson, "Ranking and selection for steady-state simulation",
+/// [3] Goldsman, Kim, Marshall and Nelson, "Ranking and selection for steady-state simulation",
 ///     INFORMS Journal on Computing 14, 2002.
 class PlanScheduler final : public RunBlockScheduler {
  public:
@@ -152,14 +134,15 @@ class PlanScheduler final : public RunBlockScheduler {
   double add_design(std::size_t d, std::string& currency);
   bool has_pending_blocks() const;
   void request_blocks_for_assessment();
+  void request_blocks_for_assessment(DesignState& design, bool is_choice);
   void process_completed_round();
   void judge_single_events(DesignState& design) const;
   bool request_event_trials_of_cheapest();
   bool start_rare_event_check(DesignState& design);
   bool use_rare_event_sampling_if_needed(DesignState& design);
   void decide_feasibility(DesignState& design);
-  bool decide_slo_window_feasibility(DesignState& design) const;
-  bool decide_rto_and_rpo_feasibility(DesignState& design) const;
+  DesignState* next_design_to_confirm();
+  bool confirm_verdict(DesignState& design);
   void eliminate_costlier_designs();
   void schedule_next_round();
   std::optional<std::size_t> best_design_so_far() const;

@@ -2,8 +2,30 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
+#include <stdexcept>
+
+#include "studies/estimate/measures.hpp"
+#include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
+namespace {
+
+/// Returns the assumed size of a write loss that no run has observed: the writes offered during the
+/// longest mean repair time or the longest mean replication lag, whichever is longer.
+double assumed_writes_per_loss(const System& system,
+                               const CompiledGroup::ReplicationMeasures& replication,
+                               double horizon_s) {
+  const double assumed_s =
+      std::min(std::max(system.longest_mean_recovery_s, replication.max_mean_lag_s), horizon_s);
+  double loss = 0.0;
+  for (const WriteSource& writes : replication.writes) {
+    loss += writes.offered_per_s * writes.write_share * assumed_s;
+  }
+  return loss;
+}
+
+}  // namespace
 
 std::optional<ComparedMeasure> find_per_block_measure(const std::string& name) {
   for (std::size_t m = 0; m < kComparedMeasureCount; ++m) {
@@ -25,73 +47,84 @@ bool has_measure(const System& system, const CompiledService& service, ComparedM
   }
 }
 
-std::vector<Objective> recovery_objectives(const MeasureOptions& options) {
-  std::vector<Objective> objectives;
-  // Pick one RTO for reports to display. Feasibility tests use each service's own RTO.
-  for (const ObjectiveKind kind :
-       {ObjectiveKind::rto, ObjectiveKind::rpo_writes, ObjectiveKind::rpo_time}) {
-    if (const auto objective = options.objectives.find_any(kind)) objectives.push_back(*objective);
-  }
-  return objectives;
-}
-
-Estimate estimate_share_of_lifetimes_met(const CompiledDesign& design, const RunsSummary& summary,
-                                         ObjectiveKind objective, double confidence) {
-  const std::uint64_t violated = objective == ObjectiveKind::rto ? summary.runs_missing_rto
-                                 : objective == ObjectiveKind::rpo_writes
-                                     ? summary.runs_missing_rpo_writes
-                                     : summary.runs_missing_rpo_time;
-  const Topology& topology = *design.topology;
-  // A chaos experiment is one trial per run, so its result is not scaled to the asset lifetime.
-  const bool is_experiment =
-      std::ranges::any_of(topology.chaos_experiments, &TopologyExperiment::is_selected);
-  const double runs_per_lifetime =
-      is_experiment ? 1.0 : topology.costs.asset_lifetime_s / design.campaign.horizon_s;
-  return map_increasing(estimate_proportion(static_cast<double>(summary.runs - violated),
-                                            static_cast<double>(summary.runs), confidence),
-                        [&](double p) { return std::pow(p, runs_per_lifetime); });
-}
-
-std::optional<MeasureBound> bound_on_failed_requests(const DesignResultAccumulator& design,
-                                                     std::size_t service,
-                                                     const MeasureBound& bound) {
-  const CampaignOutcome& outcome = design.outcome();
-  const ServiceSummary& summary = outcome.summary.service(service);
-  const bool fails_while_up = summary.degraded_time.x > 0 ||
-                              (design.per_block_means().uses_rare_event_blocks() &&
-                               outcome.rare_event_summary->services[service].degraded_time.x > 0);
-  if (bound.measure != "unavailability" || !fails_while_up ||
-      !design.compiled_design().system->services[service].failed_requests_count_against_slo)
-    return std::nullopt;
-  const double offered_per_year =
-      summary.offered_requests * kYear_s / outcome.summary.total_simulated_s;
-  return MeasureBound{kRequestAvailabilityKey, bound.limit * offered_per_year,
-                      bound.tolerance * offered_per_year};
-}
-
-std::vector<ObjectiveResult> evaluate_slo_windows(const PlanSettings& settings,
-                                                  const Estimates& estimates) {
-  // Windows are counted against the topology's request SLO, even if the study replaces that.
-  const auto is_replaced = [&](const Objective& slo) {
-    return slo.kind == ObjectiveKind::requests &&
-           std::ranges::any_of(settings.bounds, [&](const MeasureBound& bound) {
-             return bound.measure == kRequestAvailabilityKey &&
-                    bound.for_service(slo.subject).limit != slo.target;
-           });
-  };
-  std::vector<ObjectiveResult> results;
-  for (const ObjectiveKind kind : {ObjectiveKind::availability, ObjectiveKind::requests}) {
-    const ObjectiveEstimate* worst = nullptr;
-    for (const ObjectiveEstimate& slo : estimates.objectives) {
-      // A plan gives the target 0 to services without an SLO.
-      if (slo.kind != kind || !slo.window_s || slo.target == 0 || is_replaced(slo)) continue;
-      if (worst == nullptr ||
-          slo.effective_met_probability().value < worst->effective_met_probability().value)
-        worst = &slo;
+Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
+                                    const RunsSummary& summary, double confidence) {
+  const double horizon_s = summary.total_simulated_s / static_cast<double>(summary.runs);
+  Estimate total{0.0, 0.0, 0.0};
+  for (const GroupEstimates& group : estimates.groups) {
+    const auto& losses = group.losses;
+    if (!losses || !losses->has_write_rate) continue;
+    const auto compiled = std::ranges::find(system.groups, group.name, &CompiledGroup::name);
+    Estimate group_loss = losses->lost_writes_per_year;
+    if (!std::isfinite(group_loss.high)) {
+      group_loss.high = zero_event_upper_bound(summary.runs, confidence) * kYear_s / horizon_s *
+                        assumed_writes_per_loss(system, *compiled->replication_measures, horizon_s);
+      group_loss.high = std::max(group_loss.high, group_loss.value);
     }
-    if (worst != nullptr) results.push_back(ObjectiveResult::per_window(*worst));
+    total = {total.value + group_loss.value, total.low + group_loss.low,
+             total.high + group_loss.high};
   }
-  return results;
+  return total;
+}
+
+std::vector<EstimateWithBound> bounded_estimates(const MeasureBound& bound, const System& system,
+                                                 const Estimates& estimates) {
+  const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
+  if (!measure) return estimates_for_bound(bound, estimates);
+  std::vector<EstimateWithBound> found;
+  for (std::size_t s = 0; s < system.services.size(); ++s) {
+    const CompiledService& service = system.services[s];
+    if (!service.parent_service_index && has_measure(system, service, *measure))
+      found.push_back(
+          {&bound.for_service(service.name), compared_estimate(estimates, s, *measure)});
+  }
+  return found;
+}
+
+std::string missed_objective_key(const ObjectiveEstimate& objective) {
+  const VerdictReason reason = judge_runs(objective);
+  if (objective.kind == ObjectiveKind::durability) return kPermanentLossesMeasure;
+  if (!objective.is_slo() || reason == VerdictReason::share) return key_of(objective.kind);
+  if (objective.kind == ObjectiveKind::requests || reason == VerdictReason::failed_requests)
+    return kRequestAvailabilityKey;
+  return objective.service_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability";
+}
+
+std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
+                                                const DesignResultAccumulator& design,
+                                                double error_probability) {
+  const System& system = *design.compiled_design().system;
+  Campaign campaign = design.compiled_design().campaign;
+  campaign.confidence = std::max(campaign.confidence, 1.0 - 2.0 * error_probability);
+  const Estimates estimates = interim_estimates(system, campaign, design.outcome());
+  std::vector<LimitedFigure> figures;
+  for (const MeasureBound& overall : settings.bounds) {
+    const std::vector<EstimateWithBound> bounded = bounded_estimates(overall, system, estimates);
+    if (bounded.empty()) {
+      throw std::invalid_argument(
+          fmt::format("'objectives' sets a limit on {}, but a design does not have that measure",
+                      overall.measure));
+    }
+    for (const auto& [bound, estimate] : bounded) {
+      const Estimate e =
+          find_per_block_measure(overall.measure) == ComparedMeasure::lost_writes_per_year
+              ? estimate_total_lost_writes(system, estimates, design.summary(), campaign.confidence)
+              : estimate.value_or(Estimate{0.0, -kNever, kNever});
+      figures.push_back({overall.measure,
+                         bound->is_minimum ? map_decreasing(e, std::negate<>()) : e,
+                         bound->is_minimum ? -bound->limit : bound->limit, bound->tolerance});
+    }
+  }
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    if (o.has_assumed_outage_length) continue;
+    const auto add = [&](const Estimate& figure, double limit) {
+      figures.push_back(
+          {missed_objective_key(o), figure, limit, settings.relative_tolerance * limit});
+    };
+    if (o.share_used) add(*o.share_used, 1.0);
+    if (o.required_share > 0) add(o.share_missed(), 1.0 - o.required_share);
+  }
+  return figures;
 }
 
 double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,

@@ -10,6 +10,7 @@
 
 #include "studies/plan/plan.hpp"
 #include "studies/plan/sequential_test.hpp"
+#include "studies/study/definition/bounds.hpp"
 
 namespace nines {
 
@@ -17,7 +18,7 @@ struct PlanScheduler::DesignState {
   std::size_t design_index = 0;
   std::unique_ptr<DesignResultAccumulator> result;  ///< null if the design is invalid
   Message invalid_reason;                           ///< empty if the design is valid
-  DesignVerdict verdict = DesignVerdict::undecided;
+  DesignStatus status = DesignStatus::undecided;
   double fixed_cost_per_year = 0.0;            ///< the yearly cost that is not random
   double yearly_fixed_cost_at_max_size = 0.0;  ///< yearly, if autoscaling buys every member it may
   double mean_cost_per_year = 0.0;  ///< fixed plus mean random cost, as of the last round
@@ -25,24 +26,22 @@ struct PlanScheduler::DesignState {
   double unavailability = 0.0;   ///< the worst service's mean over the blocks so far
   std::string missed_objective;  ///< key of the objective that made the design infeasible
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
-  bool is_set_aside = false;  ///< it may be chosen only if no other design is feasible
-  bool is_assessed = false;   ///< its blocks for the report have been requested
+  bool is_confirmed = false;                ///< its whole assessment meets the objectives
+  int doublings_to_confirm = 0;
+  bool is_assessed = false;  ///< its blocks for the report have been requested
   bool are_events_judged = false;
 
   /// True if it must meet the RTO and RPO on single events, and is not yet known to.
   bool awaits_event_verdict() const {
     return !are_events_judged &&
-           result->compiled_design().campaign.measure_options.objectives.covers;
+           result->compiled_design().campaign.measure_options.objectives.has_rto_or_rpo();
   }
   bool is_valid() const { return result != nullptr; }
   void mark_infeasible(const std::string& measure) {
-    verdict = DesignVerdict::infeasible, missed_objective = measure;
+    status = DesignStatus::infeasible, missed_objective = measure;
   }
-  bool is_contender() const {
-    return !is_set_aside &&
-           (verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible);
-  }
-  bool may_eliminate_others() const { return !is_set_aside && verdict == DesignVerdict::feasible; }
+  bool is_contender() const { return status == DesignStatus::undecided || is_feasible(); }
+  bool is_feasible() const { return status == DesignStatus::feasible; }
   bool is_below_run_limit() const { return result->merged_block_count() < result->max_blocks(); }
   /// Returns the confidence interval of the yearly cost, with this error probability on each side.
   Estimate cost_interval(double error_probability);
@@ -64,35 +63,45 @@ std::optional<ComparedMeasure> find_per_block_measure(const std::string& name);
 
 bool has_measure(const System& system, const CompiledService& service, ComparedMeasure measure);
 
-/// Returns the RTO and the RPOs: limits on each single outage or loss, not on a mean.
-std::vector<Objective> recovery_objectives(const MeasureOptions& options);
+/// A figure that must not exceed a limit. A lower limit and its figure are negated.
+struct LimitedFigure {
+  std::string objective;  ///< its key, to report a miss
+  Estimate figure;
+  double limit = 0.0;
+  double tolerance = 0.0;
 
-/// Returns the probability that the asset lifetime passes with no violation of an RTO or RPO. Runs
-/// of another length are scaled to the lifetime, assuming that violations are independent.
-Estimate estimate_share_of_lifetimes_met(const CompiledDesign& design, const RunsSummary& summary,
-                                         ObjectiveKind objective, double confidence);
+  Verdict verdict() const { return verdict_on_limit(figure, limit); }
+};
+/// Returns what the study's bounds and the topology's objectives limit, for every service.
+/// `error_probability` applies to each side of a confidence interval.
+std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
+                                                const DesignResultAccumulator& design,
+                                                double error_probability);
+/// Returns the estimates that `bound` limits. Of a measure that is recorded for each block, only
+/// those of top-level services count.
+std::vector<EstimateWithBound> bounded_estimates(const MeasureBound& bound, const System& system,
+                                                 const Estimates& estimates);
 
-/// Converts a service's bound on unavailability into a bound on its failed requests per year.
-/// Returns nullopt if failed requests do not count, or if none failed while the service was up.
-std::optional<MeasureBound> bound_on_failed_requests(const DesignResultAccumulator& design,
-                                                     std::size_t service,
-                                                     const MeasureBound& bound);
+/// Returns the yearly lost writes of all groups. The upper limit is finite even with no losses.
+Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
+                                    const RunsSummary& summary, double confidence);
+
 /// The key reported as the missed objective if failed requests break the availability objective.
 inline constexpr const char* kRequestAvailabilityKey = "request_availability";
+/// Returns the key under which a plan reports a miss of `objective`.
+std::string missed_objective_key(const ObjectiveEstimate& objective);
 
 /// Returns how many runs violated `objective`. Violating it in 1 of a run's 5 years counts as 0.2.
 double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
                             ObjectiveKind objective);
 
-/// Returns the share of windows that meet the availability SLO, and likewise the request SLO. The
-/// list is empty without a window.
-std::vector<ObjectiveResult> evaluate_slo_windows(const PlanSettings& settings,
-                                                  const Estimates& estimates);
-
-/// Returns a design's results: for the study's bounds in order, RTO and RPO, and SLO windows.
+/// Returns a design's results: for the study's bounds in order, then for each required share.
 std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
                                                  const CompiledDesign& design,
                                                  const RunsSummary& summary,
                                                  const Estimates& estimates);
+
+/// Sets the verdict from the estimates and the results of the objectives.
+void update_verdict(DesignAssessment& design);
 
 }  // namespace nines

@@ -9,17 +9,17 @@
 
 namespace nines {
 
-/// A covered event that misses an objective rejects the design; an open verdict sets it aside.
+/// A covered event that misses an objective rejects the design; so does an open verdict.
 void PlanScheduler::judge_single_events(DesignState& design) const {
   const CompiledDesign& compiled = design.result->compiled_design();
   const SingleEvents& events = *design.result->single_events();
   const std::vector<EventVerdict> misses =
       find_event_misses(*compiled.system, compiled.campaign.measure_options.objectives, events);
   design.are_events_judged = true;
-  if (!misses.empty() && misses.front().status == EventVerdict::Status::missed) {
+  if (!misses.empty() && misses.front().status == Verdict::missed) {
     design.mark_infeasible(key_of(misses.front().objective.kind));
   } else if (!misses.empty() || !events.has_enough_trials) {
-    design.is_set_aside = true;
+    if (design.is_contender()) design.status = DesignStatus::not_shown;
   }
 }
 
@@ -33,7 +33,7 @@ bool PlanScheduler::request_event_trials_of_cheapest() {
   }
   sort_stably(contenders, {}, &DesignState::mean_cost_per_year);
   const auto first = std::ranges::find_if(contenders, [](const DesignState* design) {
-    return design->awaits_event_verdict() || design->may_eliminate_others();
+    return design->awaits_event_verdict() || design->is_feasible();
   });
   if (first == contenders.end() || !(*first)->awaits_event_verdict()) return false;
   std::erase_if(contenders, std::not_fn(&DesignState::awaits_event_verdict));

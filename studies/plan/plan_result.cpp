@@ -6,29 +6,35 @@
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
-#include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/study/definition/bounds.hpp"
 
 namespace nines {
 namespace {
 
+/// Returns the worst verdict on an objective of this kind, for any service.
+Verdict verdict_on_kind(const Estimates& estimates, ObjectiveKind kind) {
+  Verdict worst = Verdict::met;
+  for (const ObjectiveEstimate& o : estimates.objectives) {
+    if (o.kind == kind) worst = std::max(worst, verdict_of(o));
+  }
+  return worst;
+}
+
 /// Returns the result of the service whose mean is furthest beyond the bound, or else closest to
-/// it. For a measure recorded per block, only top-level services count, as in the feasibility test.
+/// it.
 ObjectiveResult worst_objective_result(const MeasureBound& bound, const System& system,
                                        const Estimates& estimates) {
-  const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
-  std::vector<EstimateWithBound> bound_estimates =
-      measure ? std::vector<EstimateWithBound>{} : estimates_for_bound(bound, estimates);
-  for (std::size_t s = 0; measure && s < system.services.size(); ++s) {
-    if (system.services[s].parent_service_index ||
-        !has_measure(system, system.services[s], *measure))
-      continue;
-    bound_estimates.push_back(
-        {&bound.for_service(system.services[s].name), compared_estimate(estimates, s, *measure)});
-  }
   ObjectiveResult worst{bound.measure, bound.limit, bound.is_minimum, {}, {}};
-  for (const auto& [service_bound, e] : bound_estimates) {
+  const std::optional<ObjectiveKind> kind = objective_kind_of(bound);
+  worst.verdict = kind ? verdict_on_kind(estimates, *kind) : Verdict::met;
+  for (const auto& [service_bound, e] : bounded_estimates(bound, system, estimates)) {
     if (!e) continue;
+    if (!kind) {
+      worst.verdict = std::max(
+          worst.verdict, bound.is_minimum ? verdict_on_limit(map_decreasing(*e, std::negate<>()),
+                                                             -service_bound->limit)
+                                          : verdict_on_limit(*e, service_bound->limit));
+    }
     const double extra_excess =
         worst.mean ? (e->value - worst.mean->value) - (service_bound->limit - worst.limit) : 0.0;
     if (worst.mean && (bound.is_minimum ? extra_excess >= 0 : extra_excess <= 0)) continue;
@@ -39,7 +45,7 @@ ObjectiveResult worst_objective_result(const MeasureBound& bound, const System& 
 }
 
 bool is_availability_bound(const MeasureBound& bound) {
-  return bound.measure == "unavailability" || bound.measure == kAvailabilityInServiceHours.key;
+  return objective_kind_of(bound) == ObjectiveKind::availability;
 }
 
 /// Returns the cause of overload if overload makes up most of the worst service's downtime.
@@ -85,10 +91,10 @@ double comparable_unavailability(const DesignAssessment& design, const DesignAss
                                                                        : design.unavailability;
 }
 
-/// True if failures that the runs undersampled could push an estimate beyond bound plus tolerance.
+/// True if failures that the runs undersampled could push an estimate beyond its bound.
 bool undersampling_may_hide_violation(const PlanSettings& settings, const Estimates& estimates) {
   const auto may_exceed = [](const Estimate& e, double unobserved, const MeasureBound& bound) {
-    return unobserved > 0 && e.value + unobserved > bound.limit + bound.tolerance;
+    return unobserved > 0 && e.value + unobserved > bound.limit;
   };
   double unobserved_writes = 0.0;
   for (const GroupEstimates& group : estimates.groups) {
@@ -137,7 +143,7 @@ void mark_listed_designs(const Study& study, PlanResult& result) {
   for (DesignAssessment& d : result.designs) {
     d.is_listed = study.search || result.designs.size() <= kMaxDesignsToListAll ||
                   d.is_pareto_optimal || result.chosen_index == d.design_index;
-    const bool is_miss = d.verdict == DesignVerdict::infeasible && d.runs > 0;
+    const bool is_miss = d.status == DesignStatus::infeasible && d.runs > 0;
     if (is_miss && !d.is_listed && d.cost_per_year < chosen_cost) misses.push_back(&d);
   }
   sort_stably(misses, {}, &DesignAssessment::unavailability);
@@ -145,6 +151,30 @@ void mark_listed_designs(const Study& study, PlanResult& result) {
 }
 
 }  // namespace
+
+ObjectiveResult ObjectiveResult::of_share(const ObjectiveEstimate& objective) {
+  ObjectiveResult result{key_of(objective.kind),  objective.target, objective.is_slo(), {}, {},
+                         objective.required_share};
+  (objective.window_s ? result.share_of_windows_met : result.share_of_years_met) =
+      objective.share_met();
+  result.window_s = objective.window_s.value_or(0.0);
+  result.verdict = verdict_of(objective);
+  return result;
+}
+
+void update_verdict(DesignAssessment& design) {
+  design.verdict = verdict_of(design.estimates);
+  for (ObjectiveResult& result : design.objectives) {
+    // The selection also bounds what the estimates leave open, such as writes that no run lost.
+    if (design.status == DesignStatus::feasible && design.verdict == Verdict::met &&
+        result.verdict == Verdict::not_shown)
+      result.verdict = Verdict::met;
+    design.verdict = std::max(design.verdict, result.verdict);
+  }
+  if (design.status == DesignStatus::not_shown)
+    design.verdict = std::max(design.verdict, Verdict::not_shown);
+  if (design.status == DesignStatus::infeasible) design.verdict = Verdict::missed;
+}
 
 std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
                                                  const CompiledDesign& design,
@@ -161,45 +191,49 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
     if (is_availability_bound(bound))
       results.back().share_of_years_met = share_of_years_met(ObjectiveKind::availability);
   }
-  for (const Objective& recovery : recovery_objectives(design.campaign.measure_options)) {
-    results.push_back({key_of(recovery.kind),
-                       recovery.target,
-                       false,
-                       {},
-                       share_of_years_met(recovery.kind),
-                       estimate_share_of_lifetimes_met(design, summary, recovery.kind,
-                                                       design.campaign.confidence),
-                       settings.required_share_of_lifetimes});
+  using enum ObjectiveKind;
+  for (const ObjectiveKind kind : {rto, rpo_writes, rpo_time, availability, requests}) {
+    const ObjectiveEstimate* worst = nullptr;
+    for (const ObjectiveEstimate& o : estimates.objectives) {
+      if (o.kind == kind && o.required_share > 0 &&
+          (worst == nullptr || o.share_met().value < worst->share_met().value))
+        worst = &o;
+    }
+    if (worst == nullptr) continue;
+    results.push_back(ObjectiveResult::of_share(*worst));
+    results.back().verdict = verdict_on_kind(estimates, kind);
   }
-  append(results, evaluate_slo_windows(settings, estimates));
   return results;
+}
+
+void PlanScheduler::request_blocks_for_assessment(DesignState& design, bool is_choice) {
+  constexpr double kMaxGrowthOfScreeningRuns = 4.0;
+  constexpr std::uint32_t kMinRareEventBlocks = 2;
+  if (std::exchange(design.is_assessed, true)) return;
+  DesignResultAccumulator& result = *design.result;
+  if (design.status != DesignStatus::infeasible) result.request_typical_runs();
+  const CompiledDesign& compiled = result.compiled_design();
+  if (is_choice || compiled.campaign.measure_options.objectives.has_rto_or_rpo())
+    result.request_event_trials();
+  if (!samples_rare_events(compiled.campaign.sampling)) return;
+  result.request_rare_event_check(kMinRareEventBlocks);
+  if (!designs_.study().search) return;
+  const double affordable_blocks = result.merged_block_count() * kFinalistCpuBudget_s /
+                                   estimated_cpu_s(*compiled.system, result.summary());
+  result.request_blocks_up_to(static_cast<std::uint32_t>(
+      std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
 }
 
 /// Rare causes can put other designs on the Pareto front, so this is repeated until none is new.
 void PlanScheduler::request_blocks_for_assessment() {
-  constexpr double kMaxGrowthOfScreeningRuns = 4.0;
-  constexpr std::uint32_t kMinRareEventBlocks = 2;
   const auto is_left = [](const auto& design) {
     return design->is_valid() && !design->is_assessed;
   };
   if (!assesses_listed_designs_ || std::ranges::none_of(design_states_, is_left)) return;
   const PlanResult so_far = result();
   for (const auto& design : design_states_) {
-    if (!is_left(design) || !so_far.designs[design->design_index].is_listed) continue;
-    design->is_assessed = true;
-    DesignResultAccumulator& result = *design->result;
-    if (design->verdict != DesignVerdict::infeasible) result.request_typical_runs();
-    const CompiledDesign& compiled = result.compiled_design();
-    if (design->design_index == so_far.chosen_index ||
-        compiled.campaign.measure_options.objectives.has_rto_or_rpo())
-      result.request_event_trials();
-    if (!samples_rare_events(compiled.campaign.sampling)) continue;
-    result.request_rare_event_check(kMinRareEventBlocks);
-    if (!designs_.study().search) continue;
-    const double affordable_blocks = result.merged_block_count() * kFinalistCpuBudget_s /
-                                     estimated_cpu_s(*compiled.system, result.summary());
-    result.request_blocks_up_to(static_cast<std::uint32_t>(
-        std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
+    if (is_left(design) && so_far.designs[design->design_index].is_listed)
+      request_blocks_for_assessment(*design, false);
   }
 }
 
@@ -231,7 +265,8 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   DesignAssessment assessment;
   assessment.design_index = design.design_index;
   assessment.invalid_reason = design.invalid_reason;
-  assessment.verdict = design.verdict;
+  assessment.status = design.status;
+  if (design.status == DesignStatus::infeasible) assessment.verdict = Verdict::missed;
   assessment.missed_objective = design.missed_objective;
   if (!design.is_valid() || design.result->summary().runs == 0) return assessment;
   const DesignResultAccumulator& result = *design.result;
@@ -239,18 +274,11 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   assessment.runs = result.summary().runs;
   assessment.estimates = result.assessment(EstimateDetail::with_causes);
   // A design that was too expensive to be judged on events may turn out to miss on one.
-  if (const auto* missed = find_objective_missed_on_some_event(assessment.estimates);
-      missed != nullptr && missed->must_cover_events &&
-      design.verdict != DesignVerdict::infeasible) {
-    assessment.verdict = DesignVerdict::infeasible;
-    assessment.missed_objective = key_of(missed->kind);
+  for (const ObjectiveEstimate& o : assessment.estimates.objectives) {
+    if (judge(o) != VerdictReason::event || assessment.status == DesignStatus::infeasible) continue;
+    assessment.status = DesignStatus::infeasible;
+    assessment.missed_objective = key_of(o.kind);
   }
-  assessment.has_enough_runs = design.verdict != DesignVerdict::undecided &&
-                               (are_all_rare_causes_covered(result.outcome()) ||
-                                !may_lack_rare_causes(assessment.estimates));
-  assessment.is_set_aside = design.is_set_aside;
-  assessment.are_objectives_shown =
-      !design.is_set_aside && find_objective_not_shown(assessment.estimates) == nullptr;
   const std::optional<CostEstimates>& costs = assessment.estimates.costs;
   assessment.cost_per_year =
       design.is_assessed && costs ? costs->total.value : design.estimate_cost_per_year();
@@ -261,6 +289,7 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   assessment.overload_cause = find_overload_cause(compiled, assessment.estimates);
   assessment.objectives =
       evaluate_objectives(settings_, compiled, result.summary(), assessment.estimates);
+  update_verdict(assessment);
   if (std::ranges::any_of(settings_.bounds, is_availability_bound)) {
     assessment.share_of_runs_meeting_availability =
         1.0 - static_cast<double>(result.summary().runs_missing_availability_slo) /
@@ -286,7 +315,7 @@ PlanResult PlanScheduler::result() const {
   result.horizon = designs_.plan_horizon();
   result.cost_tolerance_per_year = cost_tolerance_per_year_;
   for (DesignAssessment& assessment : result.designs) {
-    if (!result.chosen_index || assessment.verdict != DesignVerdict::costs_more) continue;
+    if (!result.chosen_index || assessment.status != DesignStatus::costs_more) continue;
     const DesignAssessment& chosen = result.designs[*result.chosen_index];
     // Pairing would add the noise of outages that a far more available finalist does not have.
     double extra_cost = assessment.cost_per_year - chosen.cost_per_year;

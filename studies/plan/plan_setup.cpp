@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/lists.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/design_cache.hpp"
@@ -25,7 +24,7 @@ bool has_priced_losses(const CompiledCosts& costs) {
 }  // namespace
 
 /// Returns the number of feasibility tests of a design: one for each bound on each service or
-/// group, and one for each RTO or RPO. Throws `InvalidDesign` if a bound applies to nothing.
+/// group, and one for each required share. Throws `InvalidDesign` if a bound applies to nothing.
 double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& result) const {
   const System& system = *result.compiled_design().system;
   double constraints = 0.0;
@@ -48,18 +47,18 @@ double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& res
     }
     constraints += subjects;
   }
-  const MeasureOptions& options = result.compiled_design().campaign.measure_options;
-  for (const ObjectiveKind kind : {ObjectiveKind::availability, ObjectiveKind::requests}) {
-    if (options.objectives.window_s && options.objectives.find_any(kind)) ++constraints;
+  using enum ObjectiveKind;
+  for (const ObjectiveKind kind : {availability, requests, rto, rpo_writes, rpo_time}) {
+    const auto objective =
+        result.compiled_design().campaign.measure_options.objectives.find_any(kind);
+    if (objective && objective->required_share > 0) ++constraints;
   }
-  return constraints + static_cast<double>(recovery_objectives(options).size());
+  return constraints;
 }
 
 double PlanScheduler::add_design(std::size_t d, std::string& currency) {
   DesignState& design = *design_states_.emplace_back(std::make_unique<DesignState>());
   design.design_index = d;
-  const std::optional<SearchSummary>& search = designs_.study().search;
-  design.is_set_aside = search && contains(search->designs_not_shown, d);
   double constraints = 0.0;
   try {
     design.result =

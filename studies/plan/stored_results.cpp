@@ -50,7 +50,7 @@ std::string other_release_in(const Store& store) {
 }
 
 StoredResults read_plan_results(Store& store) {
-  LoadedStudy loaded = load_study(store.study_source_texts());
+  LoadedStudy loaded = load_study_as_stored(store.study_source_texts());
   if (!loaded.study) throw StoreError(format_study_errors(loaded));
   loaded.study->campaign.seed = *loaded.texts.plan_seed;
   StoredResults results{
@@ -64,7 +64,7 @@ StoredResults read_plan_results(Store& store) {
   for (const DesignAssessment& design : plan.result().designs) {
     results.statuses[design.design_index] = !design.invalid_reason.empty() ? Status::invalid
                                             : design.runs == 0             ? Status::waiting
-                                            : design.verdict == DesignVerdict::undecided
+                                            : design.status == DesignStatus::undecided
                                                 ? Status::partial
                                                 : Status::finished;
     if (design.runs > 0)

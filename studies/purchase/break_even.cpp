@@ -35,7 +35,10 @@ std::optional<Estimate> break_even_price(const LifetimeCosts& best, const Lifeti
     uncertainty = 0.5 * (paired_extra_cost->high - paired_extra_cost->low);
   }
   const double saving = (other.*loss_cost).value - (best.*loss_cost).value - extra_cost;
-  if (!(saving * extra_amount.value > 0)) return std::nullopt;
+  // A higher price means that the designs hardly differ in this loss.
+  constexpr double kMaxPrice = 1e12;
+  if (!(saving * extra_amount.value > 0) || saving / extra_amount.value > kMaxPrice)
+    return std::nullopt;
   const double min_amount = std::min(std::fabs(extra_amount.low), std::fabs(extra_amount.high));
   const double max_amount = std::max(std::fabs(extra_amount.low), std::fabs(extra_amount.high));
   return Estimate{saving / extra_amount.value,
@@ -67,7 +70,7 @@ std::vector<DataLossBreakEven> find_data_loss_break_evens(const PurchaseAnalysis
   std::optional<DataLossBreakEven> above;
   for (std::size_t d = 0; d < purchase.designs.size(); ++d) {
     const CandidateDesign& other = purchase.designs[d];
-    if (!other.has_estimates() || other.compliance != ObjectiveCompliance::meets) continue;
+    if (!other.has_estimates() || !other.is_alternative()) continue;
     const Estimate losses = losses_per_year(other, kind).value_or(Estimate{0.0, 0.0, 0.0});
     const Estimate extra{years * (losses.value - base.value), years * (losses.low - base.high),
                          years * (losses.high - base.low)};

@@ -1,5 +1,4 @@
-// Checks whether the chosen design wins only through an ideal default, or because the events on
-// which it misses an RTO or RPO are rare.
+// Checks whether the chosen design wins only through an ideal default.
 #include <algorithm>
 
 #include "studies/purchase/purchase.hpp"
@@ -16,18 +15,18 @@ bool typical_values_do_harm(const Assessment& estimates) {
            s.loses_more_writes();
   };
   const auto is_met_less_often = [](const ObjectiveEstimate& o) {
-    return o.with_typical_values && (!is_shown(o) || o.with_typical_values->met_probability.value <
-                                                         o.met_probability.value - kNotableChange);
+    return o.with_typical_values &&
+           o.with_typical_values->met_probability.value < o.met_probability.value - kNotableChange;
   };
   return std::ranges::any_of(estimates.assumption_effects.services, has_grown) ||
          std::ranges::any_of(estimates.objectives, is_met_less_often);
 }
 
 /// Returns nullopt if interrupted.
-std::optional<PlanResult> select_again(const PurchaseAnalysis& purchase, LoadedStudy loaded,
-                                       bool Study::*condition,
-                                       const PurchaseAnalysisOptions& options) {
-  *loaded.study.*condition = true;
+std::optional<PlanResult> select_with_typical_values(const PurchaseAnalysis& purchase,
+                                                     LoadedStudy loaded,
+                                                     const PurchaseAnalysisOptions& options) {
+  loaded.study->uses_typical_values = true;
   loaded.study->plan_settings.max_runs_per_design = max_runs_per_trial(purchase);
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, nullptr);
@@ -38,8 +37,11 @@ std::optional<PlanResult> select_again(const PurchaseAnalysis& purchase, LoadedS
   return scheduler.result();
 }
 
-void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                                      const PurchaseAnalysisOptions& options) {
+}  // namespace
+
+void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                  const PurchaseAnalysisOptions& options) {
+  if (!purchase.chosen_index || !loaded.study) return;
   CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
   const LazilyCompiledTopology& topology = *chosen.compiled->topology;
   Campaign campaign = chosen.compiled->campaign;
@@ -51,36 +53,15 @@ void check_choice_with_typical_values(PurchaseAnalysis& purchase, const LoadedSt
   const std::uint64_t runs =
       std::max(chosen.assessment.runs, 4 * typical.estimates.assumption_effects.runs);
   check_assumptions(topology, campaign, runs, typical.estimates);
-  chosen.assessment.are_objectives_shown = purchase.objective_not_shown() == nullptr;
+  typical.estimates.objectives =
+      chosen.assessment.estimates.objectives;  // the plan has judged them
   // Typical values only make designs worse, so a design that they leave alone still wins.
   if (!typical_values_do_harm(typical.estimates)) return;
-  const auto result = select_again(purchase, loaded, &Study::uses_typical_values, options);
+  const auto result = select_with_typical_values(purchase, loaded, options);
   if (!result) return;
-  const DesignVerdict verdict = result->designs[*purchase.chosen_index].verdict;
-  typical.is_different =
-      verdict == DesignVerdict::infeasible || verdict == DesignVerdict::costs_more;
+  const DesignStatus status = result->designs[*purchase.chosen_index].status;
+  typical.is_different = status == DesignStatus::infeasible || status == DesignStatus::costs_more;
   typical.chosen_index = result->chosen_index;
-}
-
-void find_choice_for_every_event(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                                 const PurchaseAnalysisOptions& options) {
-  if (find_objective_missed_on_some_event(purchase.checked_assessment()) == nullptr) return;
-  const auto result = select_again(purchase, loaded, &Study::covers_all_events, options);
-  if (!result) return;
-  ChoiceForEveryEvent& choice = purchase.choice_for_every_event.emplace();
-  if (!result->chosen_index) return;
-  const DesignAssessment& design = result->designs[*result->chosen_index];
-  const DesignAssessment& before = purchase.designs[*result->chosen_index].assessment;
-  choice = {result->chosen_index, before.is_listed ? before.cost_per_year : design.cost_per_year};
-}
-
-}  // namespace
-
-void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                  const PurchaseAnalysisOptions& options) {
-  if (!purchase.chosen_index || !loaded.study) return;
-  check_choice_with_typical_values(purchase, loaded, options);
-  find_choice_for_every_event(purchase, loaded, options);
 }
 
 }  // namespace nines

@@ -50,7 +50,7 @@ bool is_decided_by_downtime(const PurchaseAnalysis& purchase, const CandidateDes
              best.assessment.estimates.services,
              [](const ServiceEstimates& s) { return failed_requests_exceed_downtime(s); }) &&
          std::ranges::all_of(purchase.designs, [&](const CandidateDesign& d) {
-           return d.compliance == ObjectiveCompliance::misses ||
+           return d.verdict() == Verdict::missed ||
                   std::fabs(other_losses(d) - other_losses(best)) <=
                       std::max(tolerance, 0.5 * d.cost_vs_best.value);
          });

@@ -43,7 +43,11 @@ void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedD
   assessment.estimates = std::move(compared.estimates);
   assessment.objectives =
       evaluate_objectives(purchase.plan_settings, compiled, summary, assessment.estimates);
-  compute_costs_and_compliance(purchase, design);
+  // New runs can refute what the selection has shown, but cannot make it open again.
+  const Verdict before = assessment.verdict;
+  update_verdict(assessment);
+  if (assessment.verdict == Verdict::not_shown) assessment.verdict = before;
+  compute_lifetime_figures(purchase, design);
   design.longest_outages = find_longest_outages(
       summary, assessment.estimates, reported_service_index(purchase, assessment.estimates));
   for (const DesignDifference& d : compared.differences) {
@@ -59,13 +63,13 @@ void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedD
   }
 }
 
-/// True if the new runs show that the chosen design misses its downtime budget or is not the
+/// True if the new runs show that the chosen design misses an objective or is not the
 /// cheapest. That happens with probability up to 1 - confidence.
 bool comparison_refutes_choice(const PurchaseAnalysis& purchase, const CandidateDesign& chosen) {
   const double tolerance = purchase.cost_tolerance_per_year * purchase.asset_lifetime_s / kYear_s;
-  return exceeds_downtime_budget(purchase, chosen) ||
+  return chosen.verdict() == Verdict::missed ||
          std::ranges::any_of(purchase.designs, [&](const CandidateDesign& other) {
-           return other.was_resimulated && other.compliance == ObjectiveCompliance::meets &&
+           return other.was_resimulated && other.verdict() == Verdict::met &&
                   other.cost_vs_best.high < -tolerance;
          });
 }
@@ -95,6 +99,7 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase,
                runs_within_cpu_budget(5 * kLeadingDesignsCpuBudget_s, cpu_time_per_run_s,
                                       static_cast<double>(best.assessment.runs)));
   Campaign campaign = make_fixed_run_count_campaign(*best.compiled, runs, options);
+  campaign.checks_assumptions = true;
   // Rare causes may matter for any design, and for its lost writes alone. Use at least ten blocks,
   // and as many as the plan did for the best design.
   if (samples_rare_events(best.compiled->campaign.sampling)) {

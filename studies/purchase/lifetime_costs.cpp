@@ -62,31 +62,6 @@ LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& esti
   return costs;
 }
 
-ObjectiveCompliance compliance_of(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
-  const DesignAssessment& assessment = design.assessment;
-  if (assessment.verdict == DesignVerdict::infeasible ||
-      exceeds_downtime_budget(purchase, design)) {
-    return ObjectiveCompliance::misses;
-  }
-  if (assessment.is_set_aside) return ObjectiveCompliance::inconclusive;
-  if (assessment.verdict == DesignVerdict::feasible) return ObjectiveCompliance::meets;
-  bool all_meet = true;
-  for (const ObjectiveResult& o : assessment.objectives) {
-    // Negate lower limits, so that smaller is always better.
-    Estimate e{0.0, 0.0};
-    double limit = o.is_minimum ? -o.limit : o.limit;
-    if (o.mean) {
-      e = o.is_minimum ? map_decreasing(*o.mean, std::negate<>()) : *o.mean;
-    } else if (const std::optional<Estimate> met = o.share_met()) {
-      e = map_decreasing(*met, std::negate<>());
-      limit = -o.required_share;
-    }
-    if ((o.mean || o.share_met()) && e.low > limit) return ObjectiveCompliance::misses;
-    all_meet = all_meet && e.high <= limit;
-  }
-  return all_meet ? ObjectiveCompliance::meets : ObjectiveCompliance::inconclusive;
-}
-
 /// Returns the hourly downtime price at which a design and the best one cost the same in total.
 std::optional<Estimate> compute_break_even_downtime_price(const PurchaseAnalysis& purchase,
                                                           const CandidateDesign& best,
@@ -143,9 +118,7 @@ void find_closest_alternatives(PurchaseAnalysis& purchase, std::size_t best) {
   purchase.runner_up_index = purchase.cheapest_if_downtime_price_falls =
       purchase.cheapest_if_downtime_price_rises = std::nullopt;
   for (std::size_t d = 0; d < designs.size() && purchase.chosen_index; ++d) {
-    if (d == best || !designs[d].has_estimates() ||
-        designs[d].compliance != ObjectiveCompliance::meets)
-      continue;
+    if (d == best || !designs[d].has_estimates() || !designs[d].is_alternative()) continue;
     if (!purchase.runner_up_index ||
         designs[d].costs.total.value < designs[*purchase.runner_up_index].costs.total.value) {
       purchase.runner_up_index = d;
@@ -171,24 +144,10 @@ const ServiceEstimates& reported_service_estimates(const PurchaseAnalysis& purch
   return it == estimates.services.end() ? estimates.services.front() : *it;
 }
 
-bool exceeds_downtime_budget(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
-  if (!purchase.yearly_downtime_budget_s) return false;
-  double tolerance = 0.0;
-  for (const MeasureBound& bound : purchase.plan_settings.bounds) {
-    const MeasureBound& service_bound = bound.for_service(purchase.reported_service_name);
-    if (bound.measure == "unavailability") tolerance = service_bound.tolerance * kYear_s;
-    if (bound.measure == "downtime_per_year_s") tolerance = service_bound.tolerance;
-    if (bound.measure == kAvailabilityInServiceHours.key && purchase.service_time_per_year_s)
-      tolerance = service_bound.tolerance * *purchase.service_time_per_year_s;
-  }
-  return design.downtime_per_year_s.low > *purchase.yearly_downtime_budget_s + tolerance;
-}
-
-void compute_costs_and_compliance(const PurchaseAnalysis& purchase, CandidateDesign& design) {
+void compute_lifetime_figures(const PurchaseAnalysis& purchase, CandidateDesign& design) {
   const Estimates& estimates = design.assessment.estimates;
   design.downtime_per_year_s = reported_downtime_s(purchase, estimates);
   design.costs = lifetime_costs(*design.compiled, estimates, purchase.asset_lifetime_s / kYear_s);
-  design.compliance = compliance_of(purchase, design);
 }
 
 void compare_designs_with_best(PurchaseAnalysis& purchase) {

@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
 #include "studies/estimate/single_failures.hpp"
+#include "studies/plan/plan_design.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/study/definition/bounds.hpp"
@@ -61,27 +62,35 @@ bool has_component_counts_as_choices(const Factor& factor) {
   return changes_components;
 }
 
-/// Returns how far the design's worst objective is beyond its limit, as a share of that limit.
-double worst_relative_objective_miss(const DesignAssessment& design) {
-  double worst = 0.0;
+/// Returns how far a design is beyond its limits, as the sum of shares of each limit.
+double total_relative_miss(const DesignAssessment& design) {
+  double total = 0.0;
   for (const RuleVerdict& rule : design.estimates.rules)
-    worst += rule.is_met ? 0.0 : std::max(1.0, rule.share_of_limit);
+    total += rule.is_met ? 0.0 : std::max(1.0, rule.share_of_limit);
   for (const ObjectiveResult& o : design.objectives) {
+    if (o.verdict == Verdict::met) continue;
+    total += 1.0;
     if (o.mean) {
       const double excess = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
       const double allowed = o.is_minimum && o.limit < 1.0 ? 1.0 - o.limit : o.limit;
-      worst = std::max(worst, excess / std::max(allowed, 1e-300));
-    } else if (const std::optional<Estimate> met = o.share_met()) {
-      worst = std::max(worst, 1.0 - met->value / o.required_share);
+      total += std::max(0.0, excess / std::max(allowed, 1e-300));
+    } else if (const std::optional<Estimate> met = o.share_met(); met && o.required_share > 0) {
+      total += std::max(0.0, 1.0 - met->value / o.required_share);
     }
   }
-  return worst;
+  for (const ObjectiveEstimate* const o : unmet_objectives(design.estimates)) {
+    if (judge(*o) != VerdictReason::event || o->kind == ObjectiveKind::rpo_writes) continue;
+    const Incident& event = *o->event_verdict->worst;
+    const double bad_s = o->is_rpo() ? event.recovery_point_s.bad : event.outage_s.bad;
+    total += std::clamp(bad_s / std::max(o->target, 1.0) - 1.0, 0.0, 1e6);
+  }
+  return total;
 }
 
 std::optional<std::size_t> design_closest_to_feasible(const std::vector<CandidateDesign>& designs) {
   const auto sort_key = [&](std::size_t d) {
-    return std::pair(worst_relative_objective_miss(designs[d].assessment),
-                     designs[d].assessment.cost_per_year);
+    return std::tuple(designs[d].verdict(), total_relative_miss(designs[d].assessment),
+                      designs[d].assessment.cost_per_year);
   };
   std::optional<std::size_t> nearest;
   for (std::size_t d = 0; d < designs.size(); ++d) {
@@ -134,7 +143,7 @@ void compute_all_costs(PurchaseAnalysis& purchase) {
     if (costs.has_prices()) purchase.currency = costs.currency;
     purchase.has_placeholder_prices |= has_placeholder_prices(*design.compiled->topology);
     purchase.varies_by_year = purchase.varies_by_year || !costs.amortised_purchase_costs.empty();
-    compute_costs_and_compliance(purchase, design);
+    compute_lifetime_figures(purchase, design);
   }
   compare_designs_with_best(purchase);
 }
@@ -155,6 +164,19 @@ std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t de
                         factor.title, level.title});
   }
   return settings;
+}
+
+bool CandidateDesign::is_alternative() const {
+  const auto is_met_so_far = [](const ObjectiveEstimate& o) {
+    return judge_runs(o) == VerdictReason::none &&
+           contains(std::array{VerdictReason::none, VerdictReason::too_few_runs,
+                               VerdictReason::unchecked_defaults},
+                    judge(o));
+  };
+  return verdict() == Verdict::met ||
+         (verdict() == Verdict::not_shown && assessment.status == DesignStatus::costs_more &&
+          verdict_of(assessment.estimates) != Verdict::met &&
+          std::ranges::all_of(assessment.estimates.objectives, is_met_so_far));
 }
 
 const ServiceEstimates* other_service_over_budget(const PurchaseAnalysis& purchase,
@@ -193,11 +215,6 @@ std::optional<std::size_t> PurchaseAnalysis::cheapest_without_spof() const {
                           [&](std::size_t d) { return designs[d].assessment.cost_per_year; });
 }
 
-const ObjectiveEstimate* PurchaseAnalysis::objective_not_shown() const {
-  if (!chosen_or_closest_design_index) return nullptr;
-  return find_objective_not_shown(checked_assessment());
-}
-
 const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
     const InputAssumption& assumption) const {
   // Rank trials with a lower load last: overprovisioning matters less than underprovisioning.
@@ -232,8 +249,6 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
   for (const DesignAssessment& assessment : result.designs) {
     CandidateDesign design{assessment, factor_settings_of(study, assessment.design_index)};
     if (assessment.runs > 0) design.compiled = designs.get(assessment.design_index);
-    if (assessment.verdict == DesignVerdict::infeasible)
-      design.compliance = ObjectiveCompliance::misses;
     purchase.designs.push_back(std::move(design));
   }
   purchase.chosen_or_closest_design_index =
@@ -265,30 +280,18 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
   CandidateDesign candidate{
       .assessment = {}, .compiled = std::move(design), .was_resimulated = true};
   candidate.assessment.runs = summary.runs;
-  candidate.assessment.are_objectives_shown = find_objective_not_shown(estimates) == nullptr;
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
-    if (objective_status(o) == ObjectiveStatus::missed_by_requests) {
-      candidate.assessment.verdict = DesignVerdict::infeasible;
-      candidate.assessment.missed_objective = "request_availability";
-    }
-    if ((o.must_cover_events && is_missed_on_some_event(o)) ||
-        (o.kind == ObjectiveKind::durability && is_failing_status(objective_status(o)))) {
-      candidate.assessment.verdict = DesignVerdict::infeasible;
-      candidate.assessment.missed_objective = key_of(o.kind);
-    }
-    if (o.window_s) candidate.assessment.objectives.push_back(ObjectiveResult::per_window(o));
-    if (o.kind == ObjectiveKind::availability) continue;  // the downtime budget stands for it
-    ObjectiveResult result{key_of(o.kind), o.target, o.is_met_on_average.has_value(), std::nullopt,
-                           std::nullopt};
-    if (!o.is_met_on_average) result.share_of_years_met = o.met_probability;
-    if (o.is_met_on_average == false) candidate.assessment.missed_objective = key_of(o.kind);
-    if (!o.window_s) candidate.assessment.objectives.push_back(std::move(result));
+    if (judge(o) == VerdictReason::failed_requests)
+      candidate.assessment.missed_objective = kRequestAvailabilityKey;
+    // The downtime budget stands for the mean availability.
+    if (o.kind == ObjectiveKind::availability && o.required_share == 0) continue;
+    ObjectiveResult& result =
+        candidate.assessment.objectives.emplace_back(ObjectiveResult::of_share(o));
+    result.is_minimum = o.share_used.has_value();
+    if (o.required_share == 0) result.share_of_years_met.reset();
   }
-  if (const RuleVerdict* const broken = first_broken_rule(candidate.assessment.estimates.rules)) {
-    candidate.assessment.verdict = DesignVerdict::infeasible;
-    candidate.assessment.missed_objective = key_of(broken->rule);
-  }
+  update_verdict(candidate.assessment);
   purchase.designs.push_back(std::move(candidate));
   compute_all_costs(purchase);
   const Estimates& results = purchase.designs.front().assessment.estimates;

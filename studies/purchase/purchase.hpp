@@ -82,16 +82,12 @@ inline bool resizes_component_range(const FactorLevel& level) {
 
 std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t design);
 
-/// Whether the estimates show that a design meets the objectives.
-enum class ObjectiveCompliance : unsigned char { meets, misses, inconclusive };
-
 struct CandidateDesign {
   DesignAssessment assessment;  ///< from the additional runs if `was_resimulated`
   std::vector<FactorSetting> factor_settings = {};
   std::shared_ptr<const CompiledDesign> compiled = {};  ///< null if the design has no runs
   bool was_resimulated = false;                         ///< was simulated again after the plan
-  ObjectiveCompliance compliance = ObjectiveCompliance::inconclusive;
-  Estimate downtime_per_year_s = {};  ///< see `reported_downtime_s`
+  Estimate downtime_per_year_s = {};                    ///< see `reported_downtime_s`
   LifetimeCosts costs = {};
   // The three `vs_best` estimates are this design's value minus the best design's.
   Estimate downtime_vs_best_s = {};         ///< difference per year
@@ -105,15 +101,9 @@ struct CandidateDesign {
   std::optional<LongestOutages> longest_outages = {};  ///< unset unless `was_resimulated`
 
   bool has_estimates() const { return compiled != nullptr; }
-  /// True if the design may pass as modelled, but an objective rests on an assumption.
-  bool is_not_shown() const {
-    return compliance != ObjectiveCompliance::misses && !assessment.are_objectives_shown;
-  }
-  const char* strict_verdict_name() const {
-    if (compliance == ObjectiveCompliance::misses) return "missed";
-    const bool is_met = compliance == ObjectiveCompliance::meets && assessment.has_enough_runs;
-    return is_met && !is_not_shown() ? "met" : "not_shown";
-  }
+  Verdict verdict() const { return assessment.verdict; }
+  /// True if it is met, or if the plan dropped it for its cost and all that was tried is met.
+  bool is_alternative() const;
   /// Returns the sum over all groups; nullopt if no replicated group has a write rate.
   std::optional<Estimate> lost_writes_per_year() const {
     return total_lost_writes(assessment.estimates);
@@ -164,13 +154,6 @@ struct TypicalChoice {
   std::optional<std::size_t> chosen_index = {};  ///< if `is_different`; nullopt: none is feasible
 };
 
-/// The cheapest design that meets the RTO and RPO on every single event, if the chosen one does
-/// not.
-struct ChoiceForEveryEvent {
-  std::optional<std::size_t> chosen_index;  ///< nullopt: none does
-  double cost_per_year = 0.0;
-};
-
 struct PurchaseAnalysis {
   std::string topology_title;
   std::string study_title;
@@ -206,9 +189,8 @@ struct PurchaseAnalysis {
   std::optional<LongOutageRisk> long_outage_risk;  ///< computed for the best design only
   std::vector<InputAssumption> assumptions;
   std::optional<TypicalChoice> typical_choice;  ///< nullopt unless a design was chosen
-  std::optional<ChoiceForEveryEvent> choice_for_every_event;
-  std::optional<SearchSummary> search;  ///< set if a search found the designs
-  std::vector<std::string> spofs;       ///< of the chosen design
+  std::optional<SearchSummary> search;          ///< set if a search found the designs
+  std::vector<std::string> spofs;               ///< of the chosen design
 
   std::uint64_t plan_run_count = 0;
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
@@ -217,8 +199,6 @@ struct PurchaseAnalysis {
   /// Returns the assessment of the best design that knows the most about its assumptions.
   const Assessment& checked_assessment() const;
   std::optional<std::size_t> cheapest_without_spof() const;
-  /// Returns an objective of the best design that passes but is not shown to be met, or null.
-  const ObjectiveEstimate* objective_not_shown() const;
   /// Returns the trial with the smallest input change that conclusively alters the choice, or
   /// null.
   const SensitivityTrial* find_tipping_point(const InputAssumption& assumption) const;

@@ -209,8 +209,7 @@ void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisO
     const bool is_cheaper = design.costs.spending_excluding_losses() <
                             purchase.designs[*purchase.chosen_or_closest_design_index]
                                 .costs.spending_excluding_losses();
-    if (!design.has_estimates() || design.compliance != ObjectiveCompliance::misses || !is_cheaper)
-      continue;
+    if (!design.has_estimates() || design.verdict() != Verdict::missed || !is_cheaper) continue;
     if (nearest == nullptr || design.downtime_per_year_s.value < nearest->downtime_per_year_s.value)
       nearest = &design;
   }

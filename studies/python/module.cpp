@@ -142,6 +142,7 @@ struct PyResults {
   std::vector<std::string> service_names;
   std::vector<ServiceRunTotals> per_run_outcomes;
   std::map<std::string, std::string> verdicts;
+  std::map<std::string, std::string> reasons;
   std::string assumed;
 
   py::dict estimates_for(const std::string& subject) const {
@@ -197,7 +198,7 @@ struct PyResults {
       outcomes.append(py::make_tuple(o.run_index, o.service_index, o.downtime_s, o.outage_count,
                                      o.longest_outage_s, o.failed_requests));
     }
-    return py::make_tuple(runs, rows, service_names, outcomes, verdicts, assumed);
+    return py::make_tuple(runs, rows, service_names, outcomes, verdicts, reasons, assumed);
   }
   static PyResults unpickled(const py::tuple& state) {
     const auto read = [](const py::handle& tuple, auto&... fields) {
@@ -207,7 +208,7 @@ struct PyResults {
     py::list rows;
     py::list outcomes;
     read(state, results.runs, rows, results.service_names, outcomes, results.verdicts,
-         results.assumed);
+         results.reasons, results.assumed);
     for (const py::handle& row : rows) {
       auto& [subject, measure, e] = results.estimates.emplace_back();
       read(row, subject, measure, e.value, e.low, e.high);
@@ -376,8 +377,9 @@ class PyTopology {
           for (const CompiledService& service : topology().system().services) {
             results.service_names.push_back(service.name);
           }
-          for (const ObjectiveEstimate& o : result.estimates.objectives) {
-            results.verdicts[key_with_subject(o)] = strict_verdict_name(o);
+          for (const NamedVerdict& named : verdicts_of(result.estimates)) {
+            results.verdicts[named.key] = key_of(named.verdict());
+            if (named.verdict() != Verdict::met) results.reasons[named.key] = key_of(named.reason);
           }
           results.assumed =
               report::assumed_text(report::Localiser(report::Language::english), result.estimates);
@@ -461,7 +463,9 @@ void define_results(const py::module_& m) {
       .def("_repr_html_", &PyResults::html)
       .def_readonly("runs", &PyResults::runs, "The number of plain Monte Carlo runs.")
       .def_readonly("verdicts", &PyResults::verdicts,
-                    "The verdict on each objective: 'met', 'missed' or 'not_shown'.")
+                    "The verdict on each objective and rule: 'met', 'missed' or 'not_shown'.")
+      .def_readonly("reasons", &PyResults::reasons,
+                    "The reason for each verdict other than 'met', as in the JSON.")
       .def_readonly("assumed", &PyResults::assumed,
                     "The omitted keys that change a figure or a verdict, in words; else empty.")
       .def("__getitem__", &PyResults::estimates_for, py::arg("subject"),

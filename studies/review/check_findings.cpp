@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/estimate/single_failures.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 
 namespace nines {
 namespace {
@@ -40,6 +42,18 @@ SpofNames find_spof_names(const LazilyCompiledTopology& topology) {
   return names;
 }
 
+/// The assumptions cover only data that no failure at all destroys.
+bool no_longer_destroys_data(const Topology& before, const TopologyComponent& component) {
+  const auto old = std::ranges::find(before.components, component.name, &TopologyComponent::name);
+  if (old == before.components.end()) return false;
+  return std::ranges::any_of(component.failure_modes(), [&](const FailureSpec& mode) {
+    return !mode.destroys_data.is_explicit() &&
+           std::ranges::any_of(old->failure_modes(), [&](const FailureSpec& old_mode) {
+             return old_mode.name.name == mode.name.name && old_mode.destroys_data.value_or(false);
+           });
+  });
+}
+
 }  // namespace
 
 std::vector<CheckFinding> find_new_spofs(const LazilyCompiledTopology& baseline,
@@ -62,6 +76,34 @@ std::vector<CheckFinding> find_new_spofs(const LazilyCompiledTopology& baseline,
   if (!findings.empty() || after.others.size() <= before.others.size()) return findings;
   for (const std::string& name : after.others) {
     if (!before.others.contains(name)) add(name);
+  }
+  return findings;
+}
+
+std::vector<CheckFinding> find_omitted_keys(const Topology& before, const Topology& after) {
+  std::map<std::string, std::vector<std::string>> keys_by_entry;
+  for (const Assumption& assumption : find_assumptions(after)) {
+    for (const OmittedKey& key : assumption.keys) {
+      if (stated_key_before(before, after, key))
+        add_unique(keys_by_entry[key.path[1]], "`" + key.path.back() + "`");
+    }
+  }
+  for (const TopologyComponent& component : after.components) {
+    if (no_longer_destroys_data(before, component))
+      add_unique(keys_by_entry[component.declared_name()], std::string("`destroys_data`"));
+  }
+  for (const TopologyService& service : after.services) {
+    const auto old = std::ranges::find(before.services, service.name, &TopologyService::name);
+    if (old != before.services.end() && old->has_workload() && !service.spec.workload)
+      keys_by_entry[service.name].emplace_back("`workload`");
+  }
+  std::vector<CheckFinding> findings;
+  findings.reserve(keys_by_entry.size());
+  for (const auto& [entry, keys] : keys_by_entry) {
+    findings.push_back(
+        {"omitted:" + entry,
+         fmt::format("`{}` no longer states {}, so an ideal default flatters the figures", entry,
+                     join(keys, ", "))});
   }
   return findings;
 }

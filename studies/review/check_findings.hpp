@@ -14,4 +14,7 @@ namespace nines {
 std::vector<CheckFinding> find_new_spofs(const LazilyCompiledTopology& baseline,
                                          const LazilyCompiledTopology& design);
 
+/// Returns the entries in which `after` leaves a key to its ideal default that `before` states.
+std::vector<CheckFinding> find_omitted_keys(const Topology& before, const Topology& after);
+
 }  // namespace nines

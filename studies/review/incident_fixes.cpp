@@ -11,21 +11,21 @@
 namespace nines {
 namespace {
 
-using EventMisses = std::vector<EventVerdict>;
+using MissedEvents = std::vector<EventVerdict>;
 
 bool is_same_miss(const EventVerdict& a, const EventVerdict& b) {
   return a.objective.kind == b.objective.kind && is_same_incident(*a.worst, *b.worst);
 }
 
 /// Lists each incident and objective once, for the service that is hit worst.
-EventMisses try_events_of(const LazilyCompiledTopology& topology, std::uint64_t seed,
-                          const std::atomic<bool>& cancelled) {
+MissedEvents try_events_of(const LazilyCompiledTopology& topology, std::uint64_t seed,
+                           const std::atomic<bool>& cancelled) {
   const System& system = topology.system();
   Campaign campaign = default_campaign(topology);
   campaign.seed = seed;
   const SingleEvents events =
       try_single_events(&topology, system, campaign, {}, EventTrialEffort::for_verdicts, cancelled);
-  EventMisses all = find_event_misses(system, topology.objectives, events);
+  MissedEvents all = find_event_misses(system, topology.objectives, events);
   for (const auto& [service, rows] : events.by_service) {
     for (const auto& [kind, row] : rows) {
       // An RPO already counts a permanent loss as a miss.
@@ -33,10 +33,10 @@ EventMisses try_events_of(const LazilyCompiledTopology& topology, std::uint64_t 
         return miss.objective.is_rpo() && is_same_incident(*miss.worst, incident);
       });
       if (row.loses_data_for_good() && !is_listed)
-        all.push_back({EventVerdict::Status::missed, row, {ObjectiveKind::durability}});
+        all.push_back({Verdict::missed, row, {ObjectiveKind::durability}});
     }
   }
-  EventMisses distinct;
+  MissedEvents distinct;
   for (EventVerdict& miss : all) {
     if (std::ranges::none_of(distinct,
                              [&](const auto& other) { return is_same_miss(other, miss); }))
@@ -46,7 +46,7 @@ EventMisses try_events_of(const LazilyCompiledTopology& topology, std::uint64_t 
 }
 
 /// A change is no fix if it only renames the miss, or makes a new one of the same objective.
-bool is_fixed(const EventVerdict& miss, const EventMisses& before, const EventMisses& after) {
+bool is_fixed(const EventVerdict& miss, const MissedEvents& before, const MissedEvents& after) {
   return std::ranges::none_of(after, [&](const EventVerdict& left) {
     const auto is_known = [&](const EventVerdict& old) { return is_same_miss(old, left); };
     return is_same_miss(miss, left) ||
@@ -64,15 +64,15 @@ std::vector<MissedIncident> find_incident_fixes(const ChangeTrials& trials,
       std::ranges::none_of(original.system().groups, may_destroy_data))
     return {};
   const std::atomic<bool> never_interrupted = false;
-  const EventMisses before =
+  const MissedEvents before =
       try_events_of(original, options.seed,
                     options.interrupted != nullptr ? *options.interrupted : never_interrupted);
   std::vector<MissedIncident> missed;
   for (const EventVerdict& miss : before) {
-    if (miss.status == EventVerdict::Status::missed) missed.push_back({miss});
+    if (miss.status == Verdict::missed) missed.push_back({miss});
   }
   if (missed.empty()) return missed;
-  std::vector<EventMisses> after(changes.size());
+  std::vector<MissedEvents> after(changes.size());
   if (!run_parallel_tasks(changes.size(), options.threads, options.interrupted,
                           [&](std::size_t i, const std::atomic<bool>& cancelled) {
                             after[i] = try_events_of(trials.topology(changes[i].variant),

@@ -205,6 +205,7 @@ std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campai
   campaign.sampling = Sampling::as_needed;
   campaign.runs = kMaxTypicalRuns;
   campaign.rare_event_blocks = 0;
+  campaign.measure_options.objectives = {};  // only figures are needed
   campaign.time_limit_s.reset();
   const auto system = compile(typical, campaign.distribution_form);
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &typical);

@@ -406,6 +406,12 @@ std::vector<DesignDifference> compute_measure_differences(const DesignResultView
       widen_for_unsampled_impact(baseline, s, alternative, o, d);
       if (baseline.estimates.has_missed_impacts || alternative.estimates.has_missed_impacts)
         prefer_paired_plain_runs(baseline, s, alternative, o, confidence, d);
+      // The blocks are not limited to all writes.
+      if (is_topology_wide(measure) &&
+          (baseline.estimates.loses_every_write || alternative.estimates.loses_every_write)) {
+        d.difference = {b->value - a->value, b->low - a->high, b->high - a->low};
+        d.uses_separate_intervals = true;
+      }
       if (measure == ComparedMeasure::unavailability) {
         d.difference =
             map_increasing(d.difference, [](double x) { return std::clamp(x, -1.0, 1.0); });

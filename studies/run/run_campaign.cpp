@@ -89,6 +89,7 @@ class CampaignRunner {
     if (campaign_.sampling == Sampling::as_needed ||
         campaign_.sampling == Sampling::plain_as_needed) {
       run_until_default_precision();
+      run_until_verdicts_are_decided();
     } else if (campaign_.precision || campaign_.time_limit_s) {
       run_until_precision_or_time_limit();
     } else {
@@ -126,13 +127,8 @@ class CampaignRunner {
       run_rare_event_blocks(kMaxRuns,
                             [&] { return !should_continue_rare_cause_check(outcome_, budget_s); });
     }
-    if (!has_abandoned_block_) return true;
-    // The other blocks alone would understate the excursions that are costly to follow.
-    outcome_.rare_event_summary.reset();
-    outcome_.rare_event_blocks = 0;
-    outcome_.branch_plan.reset();
-    outcome_.are_rare_causes_too_costly = samples_rare_events(campaign_.sampling);
-    return false;
+    drop_incomplete_rare_event_sampling();
+    return !has_abandoned_block_;
   }
 
  private:
@@ -237,6 +233,29 @@ class CampaignRunner {
         break;
       }
     }
+  }
+
+  void run_until_verdicts_are_decided() {
+    while (!is_interrupted_or_timed_out() && !has_abandoned_block_) {
+      const NextSampler next = choose_sampler_for_verdicts(system_, campaign_, outcome_);
+      if (next == NextSampler::none) break;
+      const auto never = [] { return false; };
+      if (next == NextSampler::plain) {
+        run_plain_blocks(outcome_.summary.runs, never);
+      } else {
+        run_rare_event_blocks(outcome_.rare_event_blocks * kRunsPerBlock, never);
+      }
+    }
+    drop_incomplete_rare_event_sampling();
+  }
+
+  /// The blocks before an abandoned one would understate the excursions that are costly to follow.
+  void drop_incomplete_rare_event_sampling() {
+    if (!has_abandoned_block_) return;
+    outcome_.rare_event_summary.reset();
+    outcome_.rare_event_blocks = 0;
+    outcome_.branch_plan.reset();
+    outcome_.are_rare_causes_too_costly = samples_rare_events(campaign_.sampling);
   }
 
   void run_plain_blocks(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {

@@ -12,6 +12,7 @@
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/objectives.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
@@ -306,6 +307,24 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
       outcome.rare_event_summary->runs < 4 * outcome.summary.runs)
     return NextSampler::rare_events;
   return more_efficient_sampler(system, campaign, outcome, estimates);
+}
+
+NextSampler choose_sampler_for_verdicts(const System& system, const Campaign& campaign,
+                                        const CampaignOutcome& outcome) {
+  if (!campaign.measure_options.objectives.any_set()) return NextSampler::none;
+  const double plain_s = estimated_cpu_s(system, outcome.summary);
+  const double rare_s = outcome.rare_event_summary ? rare_event_cpu_s(outcome) : kNever;
+  for (const ObjectiveEstimate& o : interim_estimates(system, campaign, outcome).objectives) {
+    const VerdictReason reason = judge_runs(o);
+    if (verdict_for(reason) != Verdict::not_shown || o.has_assumed_outage_length) continue;
+    // Either sampler may be the one that narrows a mean, so they get equal time.
+    if (reason == VerdictReason::mean_undecided &&
+        rare_s < std::min(plain_s, kOpenVerdictCpuBudget_s))
+      return NextSampler::rare_events;
+    if (plain_s < kOpenVerdictCpuBudget_s && 2 * outcome.summary.runs <= kMaxRuns)
+      return NextSampler::plain;
+  }
+  return NextSampler::none;
 }
 
 }  // namespace nines

@@ -56,4 +56,9 @@ enum class NextSampler : unsigned char { none, plain, rare_events };
 NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                 const CampaignOutcome& outcome);
 
+/// Returns the sampler whose runs should double because a confidence interval spans the limit of an
+/// objective, or none. Doubling keeps the looks at the interval few.
+NextSampler choose_sampler_for_verdicts(const System& system, const Campaign& campaign,
+                                        const CampaignOutcome& outcome);
+
 }  // namespace nines

@@ -23,6 +23,7 @@ const char* differing_objective(const Topology& first, const Topology& second) {
         {a.durability == b.durability, "durability"},
         {a.window_s == b.window_s, "window"},
         {a.covers == b.covers, "covers"},
+        {a.required_share_for_slos == b.required_share_for_slos, "met_in"},
         {hours(a) == hours(b), "service_hours"},
         {a.overrides == b.overrides, "services.*.objectives"},
         {r.spare_hosts.value_or(0) == s.spare_hosts.value_or(0), "spare_hosts"},
@@ -69,7 +70,6 @@ void add_summary(const SearchSummary& part, std::size_t first, SearchSummary& al
   append(all.steps_by_design, part.steps_by_design);
   append(all.smaller_sizes_by_design, part.smaller_sizes_by_design);
   for (const std::size_t d : part.designs_as_written) all.designs_as_written.push_back(first + d);
-  for (const std::size_t d : part.designs_not_shown) all.designs_not_shown.push_back(first + d);
   for (const std::size_t d : part.designs_without_spof)
     all.designs_without_spof.push_back(first + d);
 }

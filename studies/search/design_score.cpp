@@ -26,7 +26,7 @@ constexpr double kMaxSafetyMargin = 1.25;
 constexpr double kShareOfLimitOfAnyBrokenRule = 2.0;
 
 /// Returns the figure of an objective divided by its limit, so that at most 1 meets it.
-Estimate share_of_limit(const ObjectiveResult& o, double lifetime_years) {
+Estimate share_of_limit(const ObjectiveResult& o) {
   constexpr double kTiny = 1e-12;
   if (o.mean && !o.is_minimum)
     return map_increasing(*o.mean, [&](double x) { return x / std::max(o.limit, kTiny); });
@@ -36,11 +36,8 @@ Estimate share_of_limit(const ObjectiveResult& o, double lifetime_years) {
     });
   }
   if (!o.share_met()) return {0.0, 0.0, 0.0};
-  // If no lifetime passes without a violation, the years still tell the better design.
-  const bool by_year = o.share_met()->value == 0 && o.share_of_years_met;
-  return map_decreasing(by_year ? *o.share_of_years_met : *o.share_met(), [&](double met) {
-    return (by_year ? lifetime_years : 1.0) * std::log(std::max(met, kTiny)) /
-           std::log(o.required_share);
+  return map_decreasing(*o.share_met(), [&](double met) {
+    return std::log(std::max(met, kTiny)) / std::log(o.required_share);
   });
 }
 
@@ -55,11 +52,10 @@ void add_event_violations(const System& system, const Objectives& objectives,
                           const SingleEvents& events, DesignScore& score) {
   score.cpu_s += events.cpu_s;
   for (const EventVerdict& miss : find_event_misses(system, objectives, events)) {
-    if (miss.status != EventVerdict::Status::missed) continue;
+    if (miss.status != Verdict::missed) continue;
     score.misses_on_some_event = true;
-    add_violation(
-        scaled(miss.worst->miss_shares.at(miss.objective.kind), 1.0 / kToleratedMissShare),
-        score.violation);
+    const EventMisses misses = miss.worst->misses_of(miss.objective.kind);
+    add_violation(scaled(misses.share, 1.0 / kToleratedMissShareWithMeanRepairs), score.violation);
   }
 }
 
@@ -110,7 +106,11 @@ bool are_objectives_shown(const CompiledDesign& design, Campaign campaign,
     if (*campaign.interrupted) return true;
     add_typical_values(topology, {as_written, typical}, campaign.runs, assessment);
   }
-  return find_objective_not_shown(assessment) == nullptr;
+  // The selection adds the runs that the others need.
+  return std::ranges::none_of(assessment.objectives, [](const ObjectiveEstimate& o) {
+    return verdict_of(o) == Verdict::not_shown && judge(o) != judge_runs(o) &&
+           judge(o) != VerdictReason::too_few_runs;
+  });
 }
 
 }  // namespace
@@ -143,10 +143,9 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
                              (outcome.branch_plan ? kCpuToPlanRareEvents_s : 0.0)};
   score.branch_plan = {outcome.branch_plan.value_or(nullptr), campaign.horizon_s};
   const PlanSettings& settings = problem.study->plan_settings;
-  const double lifetime_years = compiled->topology->costs.asset_lifetime_s / kYear_s;
   for (const ObjectiveResult& o :
        evaluate_objectives(settings, *compiled, outcome.summary, estimates))
-    add_violation(share_of_limit(o, lifetime_years), score.violation);
+    add_violation(share_of_limit(o), score.violation);
   for (const RuleVerdict& rule : judge_rules(*compiled->topology)) {
     if (rule.is_met) continue;
     const double share = kShareOfLimitOfAnyBrokenRule * std::max(1.0, rule.share_of_limit);
@@ -169,10 +168,12 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
     }
   }
   std::optional<SingleEvents> events;
-  if (campaign.measure_options.objectives.covers) {
+  if (campaign.measure_options.objectives.has_rto_or_rpo()) {
+    const bool is_first_look = effort == ScoreEffort::first_look;
     events = try_single_events(
-        effort == ScoreEffort::first_look ? nullptr : compiled->topology.get(), system, campaign,
-        outcome.warm_up, EventTrialEffort::for_verdicts, interrupted);
+        is_first_look ? nullptr : compiled->topology.get(), system, campaign, outcome.warm_up,
+        is_first_look ? EventTrialEffort::for_screening : EventTrialEffort::for_verdicts,
+        interrupted);
     add_event_violations(system, campaign.measure_options.objectives, *events, score);
   }
   if (effort != ScoreEffort::first_look && score.violation.low == 0 &&

@@ -20,9 +20,9 @@ struct DesignScore {
   Estimate cost = {};       ///< with repairs and losses
   /// The sum of log(figure / limit) over the objectives that are missed; 0 if all are met.
   Estimate violation = {};
-  bool misses_on_some_event = false;  ///< known only if the objectives must cover single events
-  bool may_be_shown = true;           ///< false if the design passes only through an assumption
-  double unavailability = 0.0;        ///< of the worst service
+  bool misses_on_some_event = false;
+  bool may_be_shown = true;     ///< false if the design passes only through an assumption
+  double unavailability = 0.0;  ///< of the worst service
   /// The largest share of a service's downtime or failed requests, by the components and groups
   /// among its causes.
   std::map<std::string, double> share_by_cause = {};

@@ -133,18 +133,6 @@ class DesignSearch {
     return requires_shown_;
   }
 
-  /// Returns the indices of the designs that the selection is to set aside.
-  std::vector<std::size_t> not_shown_among(const SearchNodes& finalists) {
-    std::vector<std::size_t> indices;
-    for (std::size_t d = 0; d < finalists.size() && requires_shown_; ++d) {
-      const DesignScore& score = finalists[d]->score;
-      if (score.effort == ScoreEffort::first_look && score.violation.low == 0)
-        refine({finalists[d]});
-      if (!score.may_be_shown) indices.push_back(d);
-    }
-    return indices;
-  }
-
   /// Returns the nearest designs that trade spending against downtime, below and above `best`. They
   /// show what a saving risks, and win if an input is other than assumed.
   SearchNodes neighbours_on_front(const SearchNode& best) {
@@ -546,27 +534,9 @@ SearchNode* select_among(const SearchNodes& nodes, LoadedStudy problem,
   return chosen ? nodes[*chosen] : nullptr;
 }
 
-/// If `best` misses an RTO or RPO on some event that it need not cover, searches again with that
-/// requirement. Returns the design that is then chosen, if any.
-std::optional<SearchNode> search_for_every_event(const SearchSpace& space, LoadedStudy problem,
-                                                 const SearchNode& best,
-                                                 const DesignSearchOptions& options) {
-  const Objectives& objectives = best.topology().objectives;
-  if (objectives.covers || !objectives.has_rto_or_rpo()) return std::nullopt;
-  problem.study->covers_all_events = true;
-  const auto score =
-      score_design(problem, best.loaded, ScoreEffort::first_look, *options.interrupted);
-  if (!score || !score->misses_on_some_event) return std::nullopt;
-  DesignSearch search(space, problem, options);
-  const SearchNode* const chosen =
-      select_among(search.search(SearchGoal::cheapest), problem, options);
-  return chosen != nullptr ? std::optional(*chosen) : std::nullopt;
-}
-
 void name_searched_tiers(const SearchSpace& space, SearchSummary& summary) {
   const Topology& today = *space.generator().today().topology;
   for (const Tier& tier : find_tiers(today)) {
-    const ComponentSpec& member = *tier.members.front()->spec;
     if (!yearly_price(today, *tier.members.front())) continue;
     if (space.is_sized(space.generator().today(), tier.members.front()->name)) {
       add_unique(summary.resized_tiers, name_without_numbering(tier.members.front()->name));
@@ -576,10 +546,7 @@ void name_searched_tiers(const SearchSpace& space, SearchSummary& summary) {
     if (const Message reason = why_not_shrunk(today, tier); !reason.empty())
       summary.not_tried.push_back(reason);
     summary.resized_tiers.push_back(tier.name);
-    if (tier.members.size() > 1 && !member.capacity_per_s && !member.room &&
-        (tier.group == nullptr || (tier.group->policy->schema.name == "active_active" &&
-                                   !tier.group->spec.min_healthy.is_explicit())))
-      summary.tiers_without_capacity.push_back(tier.name);
+    if (may_share_unknown_load(tier)) summary.tiers_without_capacity.push_back(tier.name);
   }
 }
 
@@ -630,19 +597,8 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   sort_stably(found, {}, [](const SearchNode* node) { return node->score.fixed_cost; });
   SearchNodes finalists{search.today()};
   for (SearchNode* const node : found) add_unique(finalists, node);
-  // It comes last, so that the numbers of the other designs do not depend on it.
-  std::optional<SearchNode> safe;
-  if (best->score.violation.low == 0) safe = search_for_every_event(space, problem, *best, options);
-  if (safe && std::ranges::none_of(finalists, [&](const SearchNode* node) {
-        return space.fingerprint(node->topology(), {{}, "", node->option_values}) ==
-               space.fingerprint(safe->topology(), {{}, "", safe->option_values});
-      }))
-    finalists.push_back(&*safe);
   SearchSummary& summary = problem.study->search.emplace(search.summary());
   summary.is_complete = summary.is_complete && !*options.interrupted;
-  summary.steps_to_best_guess =
-      join_steps(describe_all_steps(search.today()->topology(), best->topology()));
-  summary.designs_not_shown = search.not_shown_among(finalists);
   summary.designs_as_written = {0};
   name_searched_tiers(space, summary);
   name_untried_changes(space, *best, summary);

@@ -6,6 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/text/replication_edits.hpp"
 
 namespace nines {
 namespace {
@@ -27,6 +28,25 @@ std::vector<ChangeSteps> with_other_sizes(const ChangeGenerator& generator, cons
     }
   }
   return combined;
+}
+
+/// The `lag` of a stream is a fact about the way to its replica, which no purchase of servers
+/// changes. It holds for that replica, and for any other in its domain, unless the primary is
+/// there.
+bool keeps_lags_of_streams(const Topology& today, const TopologyGroup& stated,
+                           const Topology& design, const TopologyGroup& group) {
+  for (const ReplicaFeed& slow : replica_feeds(today, stated)) {
+    if (slow.lag_of_stream().empty()) continue;
+    const std::string site = home_domain(today, *slow.replica);
+    const bool is_remote =
+        site != home_domain(today, today.components[stated.component_members().front()]);
+    for (const ReplicaFeed& feed : replica_feeds(design, group)) {
+      const bool takes_that_way = feed.replica->name == slow.replica->name ||
+                                  (is_remote && home_domain(design, *feed.replica) == site);
+      if (takes_that_way && feed.lag_of_stream() != slow.lag_of_stream()) return false;
+    }
+  }
+  return true;
 }
 
 }  // namespace
@@ -167,6 +187,8 @@ bool SearchSpace::allows(const SearchedDesign& design) const {
         !why_not_shrunk(today, old).empty())
       return false;
     if (old.group == nullptr) return true;
+    if (!keeps_lags_of_streams(today, *old.group, *design.loaded->topology, *tier->group))
+      return false;
     if (!values_data_ && !lacks_part &&
         tier->group->backup_keepers.size() < old.group->backup_keepers.size())
       return false;

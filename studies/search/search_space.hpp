@@ -49,7 +49,8 @@ class SearchSpace {
   std::vector<SearchMove> small_moves(const SearchedDesign& design) const;
   /// Returns the layouts, and the smallest fix for each single point of failure.
   std::vector<SearchMove> large_moves(const SearchedDesign& design) const;
-  /// False if the design has a size that the options rule out, or has dropped unvalued backups.
+  /// False if the design has a size that the options rule out, has dropped unvalued backups, or
+  /// has lost the lag of a stream.
   bool allows(const SearchedDesign& design) const;
   bool may_resize(const Tier& tier) const;
   std::string fingerprint(const Topology& design, const SearchMove& move) const;

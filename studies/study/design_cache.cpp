@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "models/measures/service_hours.hpp"
 #include "studies/assessment/bottleneck.hpp"
 #include "studies/incidents/event_bytes.hpp"
 #include "studies/run/compare.hpp"
+#include "studies/study/definition/bounds.hpp"
 #include "studies/study/solved_design.hpp"
 
 namespace nines {
@@ -94,22 +94,18 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
                                                                        : Sampling::with_rare_events;
   campaign.skips_minimum_work = campaign.has_brief_rare_event_sampling = false;
   campaign.horizon_s = horizon_.length_s();
-  if (auto& covers = campaign.measure_options.objectives.covers;
-      !covers && study().covers_all_events)
-    covers.emplace();
-  campaign.required_share_for_recovery =
-      std::pow(study().plan_settings.required_share_of_lifetimes,
-               campaign.horizon_s / topology.costs.asset_lifetime_s);
-  campaign.measure_options.slo_period_s = horizon_.length_s() / horizon_.year_count();
-  for (const MeasureBound& bound : study().plan_settings.bounds) {
-    if (bound.measure == kAvailabilityInServiceHours.key) {
-      campaign.measure_options.objectives.defaults.availability = bound.limit;
-    } else if (bound.measure == "unavailability") {
-      campaign.measure_options.objectives.defaults.availability = 1.0 - bound.limit;
-      campaign.measure_options.objectives.service_hours = nullptr;
-      for (auto& [service, overrides] : campaign.measure_options.objectives.overrides)
-        overrides.availability = 1.0 - bound.for_service(service).limit;
-    }
+  const double year_s = horizon_.length_s() / horizon_.year_count();
+  campaign.measure_options.slo_period_s = year_s;
+  Objectives& objectives = campaign.measure_options.objectives;
+  apply_bounds(study().plan_settings.bounds, objectives);
+  // An SLO is judged over a whole run, but `met_in` is a share of years.
+  if (objectives.required_share_for_slos && !objectives.window_s && year_s < campaign.horizon_s)
+    objectives.window_s = year_s;
+  if (const std::optional<double> share = study().plan_settings.required_share_of_lifetimes) {
+    // A chaos experiment is one trial for each run.
+    const bool is_experiment = !study().event_selection.only_experiment_name.empty();
+    objectives.required_share_for_others =
+        std::pow(*share, is_experiment ? 1.0 : kYear_s / topology.costs.asset_lifetime_s);
   }
 }
 

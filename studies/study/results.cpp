@@ -54,6 +54,15 @@ void DesignResultAccumulator::request_rare_event_check(std::uint32_t min_blocks)
   rare_event_blocks_.requested = min_blocks;
 }
 
+bool DesignResultAccumulator::request_runs_to_pair() {
+  const double years = summary().total_simulated_s / kYear_s;
+  if (paired_runs_ || 4.0 * years >= kMaxInitialPlainRuns ||
+      !any_has_typical_values(find_assumptions(*compiled_design_->topology)))
+    return false;
+  request_blocks_up_to(2 * monte_carlo_blocks_.merged);
+  return has_pending_blocks();
+}
+
 void DesignResultAccumulator::request_typical_runs() {
   if (!any_has_typical_values(find_assumptions(*compiled_design_->topology))) return;
   if (!paired_runs_) paired_runs_ = summary();

@@ -57,6 +57,9 @@ class DesignResultAccumulator {
   /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
   void request_rare_event_check(std::uint32_t min_blocks = 1);
   bool has_started_rare_event_check() const { return has_started_rare_event_check_; }
+  /// Requests plain runs while fewer could be repeated with typical values than a default run
+  /// repeats. Returns true if it did.
+  bool request_runs_to_pair();
   /// Requests the first plain blocks again with typical values, if the design has any.
   void request_typical_runs();
   void request_event_trials() { event_trial_block_.requested = 1; }

@@ -11,7 +11,7 @@
 namespace nines {
 
 LoadedStudy load_stored_study(const Store& store) {
-  LoadedStudy loaded = load_study(store.study_source_texts());
+  LoadedStudy loaded = load_study_as_stored(store.study_source_texts());
   if (loaded.texts.plan_seed) {
     throw StoreError(fmt::format(
         "{}: holds the results of a plan, not a study\nhint: nines plan {} --store {}",

@@ -65,7 +65,7 @@ StudyChange change_since(StudySourceTexts stored, const LoadedStudy& current) {
       have_same_data_files(stored, texts))
     return StudyChange::none;
   stored.rare_event_sampling_disabled = texts.rare_event_sampling_disabled;
-  const LoadedStudy before = load_study(std::move(stored));
+  const LoadedStudy before = load_study_as_stored(std::move(stored));
   const LoadedStudy after = load_study(texts);
   if (!before.study || !after.study) return StudyChange::simulation;
   if (!have_same_topology(before, after)) return StudyChange::topology;

@@ -9,6 +9,7 @@
 #include "studies/study/definition/design_table.hpp"
 #include "studies/study/definition/factor_reading.hpp"
 #include "studies/study/definition/read_study.hpp"
+#include "topologies/editing/removal.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
@@ -145,6 +146,16 @@ LoadedStudy load_study_file(const std::string& path) {
   append(loaded.table_diagnostics, loaded.missing_units_in_table);
   if (!loaded.table_diagnostics.empty()) loaded.study.reset();
   return loaded;
+}
+
+LoadedStudy load_study_as_stored(StudySourceTexts texts) {
+  LoadedStudy loaded = load_study(texts);
+  std::vector<std::string> dropped;
+  if (loaded.study || !loaded.base_topology ||
+      !remove_unused_keys_and_entries(*loaded.base_topology, dropped))
+    return loaded;
+  const LoadResult& base = *loaded.base_topology;
+  return load_study(std::move(texts), load_topology(base.source, base.root, base.data_files));
 }
 
 LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {

@@ -133,6 +133,11 @@ std::shared_ptr<const MapSchema> make_plan_key_schema() {
                              "Maximum number of runs per design. If this is not enough, the choice "
                              "is reported as undecided.");
   max_runs.min = 1280;
+  Parameter lifetimes =
+      quantity("lifetimes_without_violation", Dimension::fraction,
+               "Minimum probability that the planning horizon passes without a miss of the `rto`, "
+               "and likewise of the `rpo`. Default: the topology's `met_in` applies.");
+  lifetimes.min_exclusive = lifetimes.max_exclusive = true;
   return std::make_shared<MapSchema>(MapSchema{
       "plan",
       "Settings for `nines plan`.",
@@ -141,13 +146,9 @@ std::shared_ptr<const MapSchema> make_plan_key_schema() {
            "Required probability that the chosen design is correct, within the tolerances."),
        fraction_parameter(
            "tolerance", "5 %", "one twentieth of the limit",
-           "Relative margin around an objective's limit. A design within this "
-           "margin may be classified as either meeting or missing the objective. For "
-           "limits on utilisation, the default is 0.5 %."),
-       fraction_parameter("lifetimes_without_violation", "90 %",
-                          "one purchase in ten may see a violation",
-                          "Minimum probability of no violation during the planning horizon. "
-                          "Applies separately to the `rto` and the `rpo`."),
+           "Relative margin within an objective's limit. A design in this margin may count as not "
+           "shown, and is then not chosen. For limits on utilisation, the default is 0.5 %."),
+       lifetimes,
        quantity("cost_tolerance", Dimension::money_rate,
                 "Difference in yearly cost below which two designs count as equally cheap. "
                 "Default: 1 % of the lowest fixed cost of all designs."),

@@ -38,7 +38,7 @@ def main() -> None:
         for name in [*names, "1000-machines.yaml"]:
             cpu_s, result = plan(asked.program, name, folder)
             order = ", ".join(f"{line['quantity']} {line['model']}" for line in result["order"])
-            print(f"{name:24} {cpu_s / unit_s:5.2f}  {result['strict_verdict']:9}  {order}",
+            print(f"{name:24} {cpu_s / unit_s:5.2f}  {result['verdict']:9}  {order}",
                   flush=True)
 
 

@@ -167,7 +167,7 @@ class Case:
             for measure, e in measures_in(result).items():
                 self.add("run", design, measure, e, "seldom_seen" in str(result))
             self.verdicts[design, "run"] = worst_verdict(
-                o["strict_verdict"] for o in result["objectives"].values())
+                o["verdict"] for o in result["objectives"].values())
 
     def ask_compare_and_study(self):
         self.add_pair("compare", self.simulate("compare", "today.yaml", "other.yaml"))
@@ -175,7 +175,7 @@ class Case:
         study = json.loads(self.nines("study", "export", "sweep.db"))
         self.add_pair("study", study)
         for name, design in zip(("today", "other"), study["designs"]):
-            self.verdicts[name, "study"] = worst_verdict(design["strict_verdicts"].values())
+            self.verdicts[name, "study"] = worst_verdict(design["verdicts"].values())
 
     def ask_review(self):
         review = self.simulate("review", "today.yaml")
@@ -199,7 +199,7 @@ class Case:
     def add_planned(self, command, name, design):
         for measure in (DOWN, COST):
             self.add(command, name, measure, design[measure], MARK in design)
-        self.verdicts[name, command] = design["strict_verdict"]
+        self.verdicts[name, command] = design["verdict"]
 
     def ask_plan(self):
         search = self.simulate("plan", "today.yaml", "-o", "chosen.yaml")
@@ -208,7 +208,7 @@ class Case:
             self.exact["chosen"] = self.solve("chosen.yaml")
             self.add_planned("plan", "chosen", search["designs"][search["chosen"] - 1])
             self.verdicts["chosen", "run"] = worst_verdict(
-                o["strict_verdict"]
+                o["verdict"]
                 for o in self.simulate("run", "chosen.yaml")["objectives"].values())
         plan = self.simulate("plan", "sweep.yaml")
         for name, design in zip(("today", "other"), plan["designs"]):

@@ -1,6 +1,6 @@
-// nines_gui_models FILE: simulates and plans a topology in a window, and prints what the Results
-// and Plan pages then hold of it, as lines of "page,measure,value,low,high". See
-// commands_agree_test.py.
+// nines_gui_models FILE [results]: simulates and, without the second word, plans a topology in a
+// window, and prints what the Results and Plan pages then hold of it, as lines of
+// "page,measure,value,low,high". See commands_agree_test.py.
 #include <fmt/format.h>
 #include <QApplication>
 #include <QDir>
@@ -18,7 +18,7 @@ void print_assessment(const char* page, const nines::Assessment& assessment) {
 
 void print_todays_design(const char* page, const nines::PurchaseAnalysis& purchase) {
   print_assessment(page, purchase.designs.front().assessment.estimates);
-  fmt::print("{},{}\n", page, purchase.designs.front().strict_verdict_name());
+  fmt::print("{},{}\n", page, key_of(purchase.designs.front().verdict()));
 }
 
 }  // namespace
@@ -36,6 +36,7 @@ int main(int argc, char** argv) {
   if (!test::wait_for(is_idle)) return 1;
   print_assessment("GUI results",
                    window.results_page().result_without_symmetry_averaging()->estimates);
+  if (QApplication::arguments().value(2) == "results") return 0;
   PlanPage& plan = window.plan_page();
   plan.start_cheapest_design_search();
   test::wait_for([&] { return plan.purchase_analysis() != nullptr || !plan.is_running(); });

@@ -10,6 +10,7 @@ A line with only … stands for any lines. A block whose first line is `# NAME.y
 `helm` is the stand-in of the folder stubs.
 NINES_ACCEPT=1 replaces outdated output. NINES_PAGES=a.md,b.md checks only pages with those names.
 """
+import difflib
 import os
 import pathlib
 import re
@@ -83,6 +84,19 @@ def shows(expected, output):
     return re.fullmatch(pattern, output) is not None
 
 
+def excerpt(expected, output):
+    """The lines of the output that resemble the expected ones, with … for the others."""
+    if "…\n" not in expected:
+        return output
+    # A line that is wrapped continues far indented.
+    lines, old_lines = (re.findall(r".*\n(?: {12}.*\n)*", text) for text in (output, expected))
+    kept = {lines.index(match) for line in old_lines if line.strip() not in ("…", "")
+            for match in difflib.get_close_matches(line, lines, n=1, cutoff=0.4)}
+    kept |= {i for i, line in enumerate(lines) if line == "\n" and {i - 1, i + 1} <= kept}
+    return "".join(line if i in kept else "…\n" for i, line in enumerate(lines)
+                   if i in kept or i == 0 or i - 1 in kept)
+
+
 def check_transcripts(page, run):
     """Returns the number of commands that print something else than the page shows."""
     outdated = 0
@@ -93,7 +107,8 @@ def check_transcripts(page, run):
                 continue
             if os.environ.get("NINES_ACCEPT"):
                 text = page.read_text(encoding="utf-8")
-                old, new = (f"$ {command}\n{lines}" for lines in (expected, output))
+                old, new = (f"$ {command}\n{lines}"
+                            for lines in (expected, excerpt(expected, output)))
                 page.write_text(text.replace(old, new, 1), encoding="utf-8")
                 continue
             outdated += 1

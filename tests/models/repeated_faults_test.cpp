@@ -194,7 +194,7 @@ TEST(RepeatedFaults, ResyncRestartsAfterAllItsSourcesFail) {
   EXPECT_NEAR(run.down_s, 100.0 + 50.0, 1e-6);
 }
 
-TEST(RepeatedFaults, TotalDataLossDoesNotRecountEarlierLostWrites) {
+TEST(RepeatedFaults, TotalDataLossAddsToEarlierLostWrites) {
   const ReplicationRunResult run = simulate_replica_run(three_disks_yaml(
       "policy: quorum, members: n-*, election: none, write_quorum: 1", "writes: 10/s",
       scripted_fault_yaml("n-2", 100, 100, kSilent) +
@@ -203,8 +203,8 @@ TEST(RepeatedFaults, TotalDataLossDoesNotRecountEarlierLostWrites) {
           scripted_fault_yaml("n-1", 800, 100, kDiskLoss) +
           scripted_fault_yaml("n-2", 800, 100, kDiskLoss) +
           scripted_fault_yaml("n-3", 800, 100, kDiskLoss)));
-  // Every acknowledged write is lost. None were accepted from 190 s to 200 s.
-  EXPECT_NEAR(run.total_lost_writes(), (800.0 - 10.0) * 10.0, 1e-6);
+  // From 100 s to 190 s, only n-1 got the writes.
+  EXPECT_NEAR(run.total_lost_writes(), 90.0 * 10.0 + kWritesOfLifetime, 1e-6);
 }
 
 TEST(RepeatedFaults, HostFailureAbortsAStartUpInProgress) {

@@ -66,6 +66,9 @@ class WriteLossRecorder final : public Observer {
   const System& system_;
 };
 
+/// What a permanent loss counts, at 10 writes a second.
+inline constexpr double kWritesOfLifetime = 10 * 5 * kYear_s;
+
 struct ReplicationRunResult {
   std::vector<double> loss_times_s;
   std::vector<double> writes_per_loss;

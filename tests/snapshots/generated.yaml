@@ -129,7 +129,7 @@ domains: {"d-[1..2]": {failures: {power: {mttf: 300h, mttr: 2h}}}}
 types: {server: {failures: {f: {mttf: 100h (60h..200h), mttr: 2h, destroys_data: true, repair: {crew: ops, priority: 2}, effect: hang}, urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}}}}}
 --- # cache-30-974
 nines: 1
-components: {users: {kind: client}, "a-[1..2]": {kind: node, domain: [d-1, d-2], type: server, runs_on: {hosts: [w-3, w-1], moves: false}}, "b-[1..2]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, cost: {buy: 4000 USD}}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h, effect: hang}}, capacity: 30/s}}
+components: {users: {kind: client}, "a-[1..2]": {kind: node, domain: [d-1, d-2], type: server, runs_on: {hosts: [w-3, w-1], moves: false}}, "b-[1..2]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, cost: {buy: 4000 USD}}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h, effect: hang}}}}
 groups: {a: {policy: cache, members: a-*, hit_ratio: 5 %}, b: {policy: active_active, members: b-*}}
 services: {s: {from: users, through: [a, b], workload: {writes: 20/s, reads: 60/s}, writes: b}}
 domains: {"d-[1..2]": {failures: {power: {mttf: 300h, mttr: 2h}}, restart: uniform(1min 2h), cost: {repair: 4000 USD}}}
@@ -423,7 +423,7 @@ experiments: {x-1: {of: a, when: {day: sat, mean: 2h}, for: 20d}}
 work: {upgrade: {of: hosts, when: {every: 5d, hours: 02:00-04:00}, takes: lognormal(median=40min p95=2h)}}
 --- # pause_minority-30-1201
 nines: 1
-components: {users: {kind: client}, "a-[1..4]": {kind: node, failures: {f: {mttf: 100h, mttr: 2h, repair: {crew: ops, priority: 2}}, g: {mttf: 150h, time_to_repair: by(others 30min), effect: crash}, urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}, repair_cost: 4000 USD}}, runs_on: {hosts: [w-3, w-1], cpu: 0}, needs: san}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, restart: uniform(1min 2h), capacity: 30/s, cost: {buy: 4000 USD, run: 4 USD/h}}, "c-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, forwards: false}, san: {kind: storage, failures: {f: {mttf: 400h, mttr: 1h}}}}
+components: {users: {kind: client}, "a-[1..4]": {kind: node, failures: {f: {mttf: 100h, mttr: 2h, repair: {crew: ops, priority: 2}}, g: {mttf: 150h, time_to_repair: by(others 30min), effect: crash}, urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}, repair_cost: 4000 USD}}, runs_on: {hosts: [w-3, w-1], cpu: 0}, needs: san}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, restart: uniform(1min 2h), cost: {buy: 4000 USD, run: 4 USD/h}}, "c-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, forwards: false}, san: {kind: storage, failures: {f: {mttf: 400h, mttr: 1h}}}}
 groups: {a: {policy: pause_minority, members: a-*, budget: {max_unavailable: 1}}, c: {policy: active_standby, members: c-*}, hosts: {policy: active_active, members: w-*}}
 services: {s: {from: users, through: a, workload: {writes: 20/s, reads: 60/s}, surges: {x-3: {when: {at: 20d}, load: 90 %, lasts: uniform(1min 2h)}}}, u: {from: users, through: c, workload: {reads: 20/s}}}
 work: {patches: {of: a, when: {every: 5d}, takes: 20min}, upgrade: {of: hosts, when: {every: 5d}, takes: 20min}, release: {of: a, when: {every: 5d, hours: 02:00-04:00}, takes: lognormal(median=40min p95=2h), bad: {share: 30 %, noticed: by(ops 20min), undone: 5min}}}
@@ -934,7 +934,7 @@ crews: {ops: {discipline: preemptive, diagnosis: 1h, notices_after: exponential(
 alerts: {down: {watches: s, calls: ops}}
 --- # multi_primary-30-1488
 nines: 1
-components: {users: {kind: client}, "a-[1..4]": {kind: node, failures: {f: {mttf: 100h (60h..200h), mttr: 2h, renews: false, repair: {crew: ops, priority: 2}}, urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}}}, capacity: 40/s, runs_on: {hosts: [w-3, w-1], memory: 0B, cpu: 1}}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}, capacity: 100/s}}
+components: {users: {kind: client}, "a-[1..4]": {kind: node, failures: {f: {mttf: 100h (60h..200h), mttr: 2h, renews: false, repair: {crew: ops, priority: 2}}, urgent: {mttf: 60h, mttr: 3h, repair: {crew: ops, priority: 1}}}, capacity: 40/s, runs_on: {hosts: [w-3, w-1], memory: 0B, cpu: 1}}, "w-[1..3]": {kind: node, failures: {f: {mttf: 200h, mttr: 1h}}}}
 groups: {a: {policy: multi_primary, members: a-*, replication: {conflicts: 90 %}, scaling: {start: uniform(1min 3min)}, budget: {max_unavailable: 1}, sessions: sticky}, hosts: {policy: active_active, members: w-*}}
 services: {s: {from: users, through: a, workload: {writes: 20/s, reads: 60/s, sessions: 1000}, profile: {day: {hours: 08:00-20:00, load: 250 %}}, serves_at_least: 1 %}, t: {from: users, through: a, workload: {reads: 50/s}, profile: {day: {hours: 08:00-20:00, load: 250 %}}, serves_at_least: 90 %}}
 faults: [{at: 3d, every: 4d, component: a-1, effect: crash, for: 40min}, {at: 73h, phase: 10min, every: 2d, component: a-2, for: 5min}]

@@ -41,7 +41,32 @@ void set_typical_value(Settings& settings, const MapSchema& schema,
                     *parameter.nested_schema, keys.subspan(1), yaml);
 }
 
+bool is_stated(const Settings& settings, std::span<const std::string> keys) {
+  if (!settings.has(keys.front()) || !settings.is_explicit(keys.front())) return false;
+  const auto& value = settings.at(keys.front()).value;
+  if (const auto* const map = std::get_if<Settings>(&value); map != nullptr && keys.size() > 1)
+    return is_stated(*map, keys.subspan(1));
+  const auto* const table = std::get_if<std::vector<TableEntry>>(&value);
+  return table == nullptr || keys.size() < 3 ||
+         std::ranges::any_of(*table, [&](const TableEntry& entry) {
+           return entry.name.name == keys[1] && is_stated(entry.settings, keys.subspan(2));
+         });
+}
+
 }  // namespace
+
+bool stated_key_before(const Topology& before, const Topology& after, const OmittedKey& key) {
+  const auto has_entry = [&](const Topology& topology, const std::string& name) {
+    return std::ranges::any_of(topology.resolved_document->section_entries(key.path[0]),
+                               [&](const auto& entry) { return entry.name.name == name; });
+  };
+  const bool is_new = !has_entry(before, key.path[1]);
+  return std::ranges::any_of(
+      before.resolved_document->section_entries(key.path[0]), [&](const auto& entry) {
+        return (is_new ? !has_entry(after, entry.name.name) : entry.name.name == key.path[1]) &&
+               is_stated(*entry.settings, std::span(key.path).subspan(2));
+      });
+}
 
 AssumptionFinder::AssumptionFinder(const Topology& topology)
     : topology_(topology), gets_requests_(topology.groups.size()) {

@@ -59,6 +59,9 @@ struct Assumption {
 
 std::vector<const Idealisation*> all_idealisations();
 std::vector<Assumption> find_assumptions(const Topology& topology);
+/// True if `before` writes a value for the key that `after` omits. A new entry may be any removed
+/// one, renamed.
+bool stated_key_before(const Topology& before, const Topology& after, const OmittedKey& key);
 bool any_has_typical_values(const std::vector<Assumption>& assumptions);
 
 /// Returns `topology` with the typical values of `assumptions`. Its names are the same, and so are

@@ -569,6 +569,9 @@ class TopologyCompiler {
     if (!declared.policy->has_reactions(declared.spec) && !declared.spec.scaling) return;
     CompiledGroup& group = system_.groups[g];
     PolicyInputs inputs = inputs_by_group_[g];
+    group.lifetime_s = topology_.costs.asset_lifetime_s;
+    for (const WriteSource& source : inputs.write_sources)
+      group.offered_writes_per_s += source.offered_per_s * source.write_share;
     // Judge "member could serve" by reads if possible: they work even when writes cannot commit.
     auto found =
         group.group_for_reads ? could_serve.find(group.group_for_reads.get()) : could_serve.end();

@@ -73,6 +73,11 @@ void record_groups_used_by_services(const Topology& topology, System& system) {
     std::erase_if(service.group_indices, [&](auto g) {
       return system.groups[g].only_stores_copies || (is_array(g) && !contains(direct, g));
     });
+    for (const std::size_t g : service.group_indices) {
+      const auto& measures = system.groups[g].replication_measures;
+      if (measures && measures->unrecoverable_losses != kNone<MeasureId>)
+        service.permanent_losses.push_back(measures->unrecoverable_losses);
+    }
     ++config;
   }
 }

@@ -234,8 +234,11 @@ std::shared_ptr<const MapSchema> make_topology_objectives_schema() {
            {"except"},
            "Events that must meet the RTO and RPO, however rare they are: `all`, a list, or "
            "`{except: [...]}`. Name an event by its failure mode, by what fails, by both as in "
-           "`site/fire`, or by its maintenance or surge. Default: checks and plans judge only the "
-           "share of years that meet the RTO and RPO."),
+           "`site/fire`, or by its maintenance or surge. Default: all."),
+       fraction_key(
+           "met_in",
+           "Share of the years, or of the SLO windows, in which each SLO, RTO and RPO must be "
+           "met. Default: 90 %, but an SLO without a `window` needs only its mean."),
        fraction_key("durability",
                     "Durability objective: the probability that a year passes without the loss of "
                     "all replicas and backups of some data, such as `99.999999999 %`.")}});

@@ -42,6 +42,11 @@ const PartsCatalogueEntry* find_catalogue_entry(const std::string& name) {
   return it == catalogue_entries().end() ? nullptr : &*it;
 }
 
+bool is_outside_supply(const std::string& part) {
+  return part.starts_with("mains-") || part == "internet-line" || part == "campus-access-line" ||
+         part == "backbone-connection";
+}
+
 const PartsCatalogueEntry* typical_part_of_kind(const std::string& kind) {
   static const std::map<std::string, std::string> kPartByKind{
       {"node", "server-x86"},        {"load_balancer", "load-balancer-appliance"},

@@ -21,6 +21,8 @@ const std::vector<PartsCatalogueEntry>& catalogue_entries();
 const PartsCatalogueEntry* find_catalogue_entry(const std::string& name);
 /// Returns the entry that stands for any component of `kind`; null for clients, links and domains.
 const PartsCatalogueEntry* typical_part_of_kind(const std::string& kind);
+/// True for a part that a utility or carrier runs. Its outages hit all customers in the area.
+bool is_outside_supply(const std::string& part);
 
 /// Source offsets in the catalogue start here, so that they cannot collide with a document's.
 inline constexpr std::uint32_t kCatalogueOffset = 0x80000000U;

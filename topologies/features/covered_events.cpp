@@ -14,6 +14,7 @@ namespace {
 
 constexpr const char* kAllEvents = "all";
 constexpr const char* kAllMaintenance = "maintenance";
+constexpr const char* kScriptedFaults = "scripted";
 
 /// Gives each event all the names by which a topology may refer to it.
 class EventNamer {
@@ -35,7 +36,7 @@ class EventNamer {
     const std::vector<std::string> subjects =
         element == names_by_element_.end() ? std::vector{cause.subject} : element->second;
     std::vector<std::string> names = subjects;
-    for (const std::string& mode : {cause.detail, category}) {
+    for (const std::string& mode : {mode_name_in_covers(cause), category}) {
       if (mode.empty()) continue;
       names.push_back(mode);
       for (const std::string& subject : subjects)
@@ -58,8 +59,10 @@ std::set<std::string> all_event_names(const Topology& topology) {
   for (const TopologyComponent& c : topology.components) {
     for (const FailureSpec& mode : c.failure_modes()) add({event, c.name, mode.name.name});
   }
-  for (const TopologyScriptedFault& fault : topology.scripted_faults)
+  for (const TopologyScriptedFault& fault : topology.scripted_faults) {
     add({event, topology.components[fault.component].name, fault.failure_mode.imitated_mode});
+    add({event, topology.components[fault.component].name, kScriptedFaults});
+  }
   for (const PlannedWork& work : topology.planned_work) add({maintenance, work.name});
   for (const TopologyService& service : topology.services) {
     for (const SurgeSpec& surge : service.spec.surges)
@@ -78,8 +81,14 @@ bool matches_any(const std::vector<std::string>& patterns, const std::vector<std
 
 }  // namespace
 
-std::optional<EventNames> read_covered_events(const ObjectivesSpec& objectives) {
-  if (!objectives.covers.has_value()) return std::nullopt;
+std::string mode_name_in_covers(const Cause& cause) {
+  const bool is_scripted =
+      cause.detail.starts_with(kScriptedFaults) && cause.detail.ends_with(" begins");
+  return is_scripted ? kScriptedFaults : cause.detail;
+}
+
+EventNames read_covered_events(const ObjectivesSpec& objectives) {
+  if (!objectives.covers.has_value()) return {};
   EventNames names;
   for (const TaggedNames& item : objectives.covers) {
     for (const LocatedName& name : item.names)
@@ -113,7 +122,7 @@ void check_covered_events(const Topology& topology, const ObjectivesSpec& object
 }
 
 CoveredEvents compile_covered_events(const Topology& topology, const Model& model) {
-  const EventNames selected = topology.objectives.covers.value_or(EventNames{});
+  const EventNames& selected = topology.objectives.covers;
   CoveredEvents covered{.others = selected.only.empty()};
   if (selected.is_all()) return covered;
   const EventNamer namer(topology);

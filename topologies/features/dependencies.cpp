@@ -129,6 +129,41 @@ void resolve_all_dependencies(Topology& topology, NameResolver& names, Diagnosti
   }
 }
 
+void check_capacity_is_used(const Topology& topology, Diagnostics& diagnostics) {
+  std::set<std::size_t> serving_groups;
+  for (const TopologyService& service : topology.services) {
+    for (const RequestPath& path : service.paths) {
+      for (const std::size_t g : path.groups()) serving_groups.insert(g);
+    }
+  }
+  // By source offset, because a type or a name range may also give it to a component that serves.
+  std::set<std::uint32_t> settled;
+  const auto offset_of = [](const TopologyComponent& c) {
+    return c.spec->capacity_per_s.value_span.begin;
+  };
+  for (const std::size_t g : serving_groups) {
+    for (const std::size_t c : topology.leaf_components({true, g}))
+      settled.insert(offset_of(topology.components[c]));
+  }
+  // A component that nothing uses yet may be there for a design of a study.
+  std::set<std::size_t> used;
+  for (const ComponentOrGroupRef ref : topology.depended_on_components_and_groups()) {
+    for (const std::size_t c : topology.leaf_components(ref)) used.insert(c);
+  }
+  for (const TopologyComponent& guest : topology.components)
+    used.insert(guest.candidate_hosts.begin(), guest.candidate_hosts.end());
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
+    if (!component.spec->capacity_per_s ||
+        !(used.contains(c) || component.has_network_role(NetworkRole::storage)) ||
+        !settled.insert(offset_of(component)).second)
+      continue;
+    diagnostics.add_ineffective_key_error(
+        component.spec->capacity_per_s,
+        Message("no request goes through {}", display_name(component)));
+  }
+}
+
 void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics) {
   std::set<ComponentOrGroupRef> used = topology.depended_on_components_and_groups();
   std::set<ComponentOrGroupRef> group_members;
@@ -149,13 +184,6 @@ void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics) {
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     if (!component.has_network_role(NetworkRole::storage)) continue;
-    if (!group_members.contains({false, c}) && component.spec->capacity_per_s &&
-        reported.insert(component.span.begin).second) {
-      diagnostics.add_ineffective_key_error(
-          component.spec->capacity_per_s,
-          Message("no request goes through {} because it is not in any group",
-                  display_name(component)));
-    }
     const auto is_in_it = [&](const TopologyComponent& disk) {
       return contains(disk.candidate_hosts, c);
     };

@@ -16,6 +16,8 @@ std::vector<AnyOfDependency> resolve_dependencies(const NamesField& all_of,
 void resolve_all_dependencies(Topology& topology, NameResolver& names, Diagnostics& diagnostics);
 /// Reports storage that nothing depends on, a mistake that is easy to miss in a diagram.
 void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics);
+/// Reports a `capacity` of components that are on no request path, such as a UPS.
+void check_capacity_is_used(const Topology& topology, Diagnostics& diagnostics);
 /// Returns false after reporting a cycle of domains, hosts, nested groups or dependencies.
 bool check_dependencies_are_acyclic(const Topology& topology, Diagnostics& diagnostics);
 

@@ -63,7 +63,7 @@ void check_downtime_cost_hours(const Topology& topology, Diagnostics& diagnostic
   }
 }
 
-void check_slo_window(const Topology& topology, Diagnostics& diagnostics) {
+void check_slo_periods(const Topology& topology, Diagnostics& diagnostics) {
   const ObjectivesSpec objectives = objectives_section(topology);
   for (const ObjectiveKey key : {&ObjectivesSpec::availability, &ObjectivesSpec::requests}) {
     if ((objectives.*key).has_value_or_is_invalid() ||
@@ -73,6 +73,9 @@ void check_slo_window(const Topology& topology, Diagnostics& diagnostics) {
   }
   diagnostics.add_ineffective_key_error(objectives.window_s,
                                         "there is no availability or request SLO",
+                                        write_hint("availability: 99.9 %"));
+  if (topology.objectives.has_rto_or_rpo() || !topology.chaos_experiments.empty()) return;
+  diagnostics.add_ineffective_key_error(objectives.met_in, "there is no SLO, RTO or RPO",
                                         write_hint("availability: 99.9 %"));
 }
 
@@ -104,6 +107,8 @@ void read_objectives(Topology& topology) {
                          .service_hours = read_service_hours(s),
                          .covers = read_covered_events(s),
                          .durability = s.durability.optional()};
+  if (const std::optional<double> share = s.met_in.optional())
+    topology.objectives.require_share(*share);
   topology.rules = {s.spare_hosts.optional(), s.utilisation.optional(), s.no_spof.is(true),
                     s.budget.optional()};
   for (const TopologyService& service : topology.services) {
@@ -126,7 +131,7 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
                                           "every service overrides it with its own objective");
   }
   check_downtime_cost_hours(topology, diagnostics);
-  check_slo_window(topology, diagnostics);
+  check_slo_periods(topology, diagnostics);
   check_purchase_rules(topology, diagnostics);
   const auto is_priced = [](const auto& s) {
     return s.spec.downtime_cost_in.is(CostHours::service_hours) ||

@@ -48,7 +48,8 @@ void add_findings_of_store(const StoredData& old, const StoredData& now,
         {"volume:" + now.name,
          now.volumes.empty()
              ? now.object + " loses its persistent volume, and so its data whenever its pod moves"
-             : now.object + " no longer has its volume under the same name and path"});
+             : now.object + " no longer has its volume under the same name and path",
+         CheckFinding::Harm::destroys_data});
   }
   if (const auto changes = describe_unjudged_changes(old, now); !changes.empty()) {
     findings.push_back({"data:" + now.name,
@@ -70,14 +71,16 @@ std::vector<CheckFinding> find_data_findings(const ImportResult& before,
     remaining[data.object] = &data;
     if (!data.is_replaced || data.is_cache) continue;
     findings.push_back({"replaced:" + data.name,
-                        "the plan replaces " + data.object + ", which destroys its data"});
+                        "the plan replaces " + data.object + ", which destroys its data",
+                        CheckFinding::Harm::destroys_data});
   }
   for (const StoredData& old : before.stored_data) {
     if (const auto now = remaining.find(old.object); now != remaining.end()) {
       add_findings_of_store(old, *now->second, findings);
     } else if (!old.is_cache && !old.volumes.empty()) {
-      findings.push_back(
-          {"removed:" + old.name, old.object + " holds data, and is removed or renamed"});
+      findings.push_back({"removed:" + old.name,
+                          old.object + " holds data, and is removed or renamed",
+                          CheckFinding::Harm::destroys_data});
     }
   }
   if (after.backup_jobs.size() >= before.backup_jobs.size()) return findings;  // or only renamed

@@ -69,4 +69,5 @@ services:
     workload: {writes: 5/s}
 
 # SLO, RTO and RPO
+# On purpose, this design misses the RTO: an outage of any of those four can last for hours.
 objectives: {availability: 99.95 %, rto: 1h, rpo: 1min}

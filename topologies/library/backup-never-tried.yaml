@@ -43,4 +43,5 @@ groups:
 services:
   shop: {from: users, through: db, workload: {reads: 300/s, writes: 50/s}}
 
+# On purpose, this design misses the RPO: about one deletion in five finds a broken backup.
 objectives: {availability: 99.9 %, rpo: 2d}

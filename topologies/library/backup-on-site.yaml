@@ -33,4 +33,5 @@ groups:
 services:
   erp: {from: staff, through: db, workload: {reads: 45/s, writes: 5/s}}
 
+# On purpose, this design misses the RPO, in a fire and with ransomware.
 objectives: {rpo: 8d}

@@ -37,4 +37,5 @@ groups:
 services:
   shop: {from: users, through: db, workload: {reads: 300/s, writes: 50/s}}
 
+# On purpose, this design misses the RPO: a backup can still break between two tests.
 objectives: {availability: 99.9 %, rpo: 2d}

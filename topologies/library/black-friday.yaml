@@ -32,4 +32,5 @@ services:
     surges:
       black-friday: {when: {at: 7832h}, load: 500 %, lasts: 15h}   # day 327, from 08:00
 
+# On purpose, this design misses the SLO, through the requests that fail on that day.
 objectives: {availability: 99.9 %}

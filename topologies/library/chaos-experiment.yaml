@@ -33,4 +33,5 @@ experiments:
     victims: up to 50 %
     for: 10min
 
+# On purpose, this design misses the hypothesis of its experiment.
 objectives: {availability: 99.9 %}

@@ -26,4 +26,6 @@ services:
 
 # Your targets: availability (SLO), longest outage (RTO) and largest data loss (RPO).
 # With `covers: all`, checks and plans enforce the RTO and RPO on every event, however rare.
+# On purpose, this design misses the RTO and the RPO: the load balancer has no spare, and the
+# replica lags.
 objectives: {availability: 99.99 %, rto: 5min, rpo: 0 writes}

@@ -31,4 +31,5 @@ groups:
 services:
   business: {from: users, through: sites}
 
+# On purpose, this design misses the RTO: one failover in five takes longer.
 objectives: {rto: 8h}

@@ -48,4 +48,5 @@ crews:
     response: on_call(answers=5min misses=20% after=30min levels=3 else=8h)
     diagnosis: 1h  # includes the decision to fail over
 
+# On purpose, this design misses the RTO, whenever the plan is out of date.
 objectives: {rto: 6h}

@@ -48,4 +48,5 @@ services:
     surges:
       campaign: {when: {mean: 30d}, load: 300 %, lasts: 1h}
 
+# On purpose, this design misses the SLO, through those requests.
 objectives: {availability: 99.99 %}

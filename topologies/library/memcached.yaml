@@ -35,4 +35,5 @@ groups:
 services:
   pages: {from: application, through: [cache, db], workload: {reads: 9000/s, writes: 300/s}, serves_at_least: 95 %}
 
+# On purpose, this design misses the SLO.
 objectives: {availability: 99.9 %}

@@ -35,4 +35,5 @@ groups:
 services:
   orders: {from: application, through: mysql, workload: {reads: 300/s, writes: 50/s}}
 
+# On purpose, this design misses the RPO.
 objectives: {availability: 99.95 %, rpo: 0 writes}

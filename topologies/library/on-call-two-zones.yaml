@@ -43,4 +43,5 @@ crews:
     size: 1
     response: on_call(answers=5min misses=5% after=30min levels=3 else=8h)
 
+# On purpose, this design misses the RTO, though far less often than on-call.
 objectives: {availability: 99.95 %, rto: 30min}

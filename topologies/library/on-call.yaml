@@ -44,4 +44,5 @@ crews:
     size: 1
     response: on_call(answers=hours(22:00-07:00=20min else=5min) misses=20% after=30min levels=3 else=8h)
 
+# On purpose, this design misses the RTO, in every second failover.
 objectives: {availability: 99.95 %, rto: 30min}

@@ -35,4 +35,4 @@ groups:
 services:
   orders: {from: application, through: pg, workload: {reads: 300/s, writes: 50/s}}
 
-objectives: {availability: 99.95 %, rpo: 1s}
+objectives: {availability: 99.95 %, rpo: 5s}

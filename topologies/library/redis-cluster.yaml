@@ -54,4 +54,5 @@ groups:
 services:
   keys: {from: application, through: cluster, workload: {reads: 9000/s, writes: 1800/s}}
 
+# On purpose, this design misses the RPO, through those restarts.
 objectives: {availability: 99.9 %, rpo: 100ms}

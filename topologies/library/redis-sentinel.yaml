@@ -45,4 +45,5 @@ groups:
 services:
   keys: {from: application, through: redis, workload: {reads: 5000/s, writes: 1000/s}}
 
+# On purpose, this design misses the RPO, through those restarts.
 objectives: {availability: 99.99 %, rpo: 100ms}

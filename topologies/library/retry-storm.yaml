@@ -33,4 +33,5 @@ services:
     surges:
       flash-sale: {when: {mean: 30d}, load: 250 %, lasts: 5min}
 
+# On purpose, this design misses the SLO.
 objectives: {availability: 99.99 %}

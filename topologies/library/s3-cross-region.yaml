@@ -35,4 +35,6 @@ groups:
 services:
   objects: {from: application, through: bucket, workload: {reads: 100/s, writes: 10/s}}
 
+# On purpose, this design misses the SLO and the RPO: the failover is slow, and some objects
+# replicate late.
 objectives: {availability: 99.99 %, rpo: 15min}

@@ -34,4 +34,5 @@ groups:
 services:
   site: {from: users, through: [edge, web]}
 
+# On purpose, this design misses the SLO.
 objectives: {availability: 99.99 %}

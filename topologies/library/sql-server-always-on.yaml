@@ -45,4 +45,5 @@ groups:
 services:
   erp: {from: application, through: ag, workload: {reads: 400/s, writes: 50/s}}
 
+# On purpose, this design misses the RPO, if the main site is lost.
 objectives: {availability: 99.99 %, rpo: 0 writes}

@@ -19,7 +19,7 @@ types:
   hdd-24: {like: hdd-16, disk_size: 24TB, cost: {buy: 480 EUR}}
 objectives: {availability: 99.99 %, spare_hosts: 1, utilisation: 80 %}
 costs: {lifetime: 5y}
-# A first guess; the plan finds the numbers and models.
+# On purpose, this first guess misses the rules; the plan finds the numbers and models.
 components:
   users: {kind: client}
   node-[1..6]: {type: server-12}

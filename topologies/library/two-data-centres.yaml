@@ -48,4 +48,5 @@ groups:
 services:
   bank: {from: application, through: db, workload: {reads: 900/s, writes: 100/s}}
 
+# On purpose, this design misses the RPO, if the first data centre is lost.
 objectives: {availability: 99.95 %, rpo: 0 writes}

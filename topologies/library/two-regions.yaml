@@ -29,7 +29,7 @@ domains:
 
 components:
   users: {kind: client}
-  internet: {kind: internet}
+  internet: {kind: internet, failures: {}}  # its outages are no part of the SLO
   gw-1a: {kind: router, domain: zone-1a}
   gw-1b: {kind: router, domain: zone-1b}
   gw-2a: {kind: router, domain: zone-2a}

@@ -36,4 +36,5 @@ groups:
 services:
   shop: {from: users, through: db, workload: {reads: 380/s, writes: 20/s}}
 
+# On purpose, this design misses the RPO.
 objectives: {rpo: 0 writes}

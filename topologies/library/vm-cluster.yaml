@@ -14,7 +14,7 @@ types:
   host: {part: server-x86, restart: 5min, depends_on_any: [sw-1, sw-2]}
 objectives: {availability: 99.95 %, spare_hosts: 1, utilisation: 80 %}
 costs: {lifetime: 5y}
-# A first guess; the plan finds the numbers and models.
+# On purpose, this first guess misses the rules; the plan finds the numbers and models.
 components:
   users: {kind: client}
   sw-[1..2]: {type: switch}

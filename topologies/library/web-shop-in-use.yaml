@@ -68,4 +68,5 @@ maintenance:
     when: {every: 30d, days: sun, hours: 02:00-06:00, source: {every: "Canonical and Microsoft: patches are released monthly"}}
     takes: 10min
 
+# On purpose, this design misses the SLO, mostly through bad releases.
 objectives: {availability: 99.99 %, rto: 1h}

@@ -233,6 +233,7 @@ void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
   check_fleets_fit(topology, diagnostics);
   check_stored_data(topology, diagnostics);
   check_unused_entries(topology, diagnostics);
+  check_capacity_is_used(topology, diagnostics);
   check_failure_domains(topology, diagnostics);
   check_network(topology, diagnostics);
 }

@@ -5,14 +5,23 @@
 #include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
+namespace {
+
+/// Without a backup, an array can lose only all writes, which needs a rate to be worth counting.
+CompiledGroup& with_lost_writes(CompiledGroup& group, const PolicyInputs& inputs,
+                                ModelBuilder& model) {
+  if (group.backups.empty() && (group.offered_writes_per_s == 0 || group.only_stores_copies))
+    return group;
+  group.replication_measures->lost_writes = model.add_measure(group.name + "/lost writes");
+  group.replication_measures->writes = inputs.write_sources;
+  return group;
+}
+
+}  // namespace
 
 VariableId prepare_array(CompiledGroup& group, const GroupSpec& spec, double mean_rebuild_s,
                          ModelBuilder& model) {
-  // Without `backup`, the age of the restored data is unknown, so no writes are counted.
-  group.replication_measures = {spec.all_backups().empty()
-                                    ? kNone<MeasureId>
-                                    : model.add_measure(group.name + "/lost writes"),
-                                model.add_measure(group.name + "/data losses")};
+  group.replication_measures = {.data_losses = model.add_measure(group.name + "/data losses")};
   for (CompiledGroup::Member& member : group.members) {
     const VariableId has_data =
         model.add_variable({group.name + "/whole/" + member.name(), 0, 1, 1});
@@ -32,7 +41,7 @@ VariableId prepare_array(CompiledGroup& group, const GroupSpec& spec, double mea
 
 ArrayBackups::ArrayBackups(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
                            WatchList& watches, ModelBuilder& model)
-    : backups_(group,
+    : backups_(with_lost_writes(group, inputs, model),
                {"/restore", Message("{} is restored", group.name),
                 spec.restore ? model.add_distribution(*spec.restore) : kNone<DistributionId>,
                 spec.restore.crew},
@@ -40,7 +49,7 @@ ArrayBackups::ArrayBackups(CompiledGroup& group, const PolicyInputs& inputs, con
       is_data_lost_(model.variable_tested_by(group.replication_measures->has_data)),
       data_losses_(group.replication_measures->data_losses) {
   if (!backups_.takes_backups()) return;
-  write_sources_ = group.replication_measures->writes = inputs.write_sources;
+  write_sources_ = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
 }
 

@@ -29,13 +29,7 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
                  ModelBuilder& model) {
   CompiledGroup::ReplicationMeasures& measures = *group.replication_measures;
   lost_writes_ = measures.lost_writes;
-  const auto add_counter = [&](const std::string& name) {
-    return lost_writes_ == kNone<MeasureId> ? kNone<FluidId>
-                                            : add_write_counter(group.name + name, model);
-  };
-  const auto make_restore = [&](const std::string& counter_name, const TimeField& time) {
-    return Restore{add_counter(counter_name), model.add_distribution(*time), time.crew};
-  };
+  writes_of_lifetime_ = group.writes_of_lifetime();
   std::vector<std::reference_wrapper<CompiledBackup>> declared(group.backups.begin(),
                                                                group.backups.end());
   sort_stably(declared, {}, [](const CompiledBackup& b) { return b.spec.restore->mean(); });
@@ -44,7 +38,9 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
     const std::string suffix = name.empty() ? "" : " " + name;
     if (source.can_be_destroyed())
       source.exists = model.add_variable({group.name + "/has backup" + suffix, 0, 1, 1});
-    Backup backup{source, make_restore("/since the backup" + suffix, source.spec.restore),
+    Backup backup{source,
+                  {add_write_counter(group.name + "/since the backup" + suffix, model),
+                   model.add_distribution(*source.spec.restore), source.spec.restore.crew},
                   model.add_distribution(*source.spec.every)};
     // Ask the model, which may have made the interval exponential.
     backup.period_s = constant_duration_s(model.distribution(backup.interval)).value_or(0.0);
@@ -54,16 +50,16 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
     backups_.push_back(std::move(backup));
   }
   if (!takes_backups()) {
-    restart_ = {add_counter("/since the backup"), options.restart_time, options.restart_crew};
+    restart_ = {kNone<FluidId>, options.restart_time, options.restart_crew};
     if (restart_->duration == kNone<DistributionId>)
       restart_->duration = model.add_distribution(deterministic(0.0));
   } else if (std::ranges::all_of(declared, &CompiledBackup::can_be_destroyed)) {
     // Starting again empty takes as long as the slowest restore, so a lost backup saves no time.
-    restart_ = make_restore("/all writes", backups_.back().declared.spec.restore);
+    restart_ = backups_.back().restore;
+    restart_->missing_writes = kNone<FluidId>;
   }
   add_timers(group, options, watches, model);
   if (!restart_ || measures.data_losses == kNone<MeasureId> || group.only_stores_copies) return;
-  measures.unbounded_loss = lost_writes_ != kNone<MeasureId>;
   measures.unrecoverable_losses = model.add_measure(group.name + "/unrecoverable losses");
   unrecoverable_loss_counts_.push_back(measures.unrecoverable_losses);
   if (takes_backups())
@@ -111,7 +107,7 @@ void Backups::for_each_restore(const Visit& visit) const {
 
 template <class Visit>
 void Backups::for_each_write_counter(const Visit& visit) const {
-  for_each_restore([&](const Restore& restore) { visit(restore.missing_writes); });
+  for (const Backup& backup : backups_) visit(backup.restore.missing_writes);
   for (const FluidId writes : transfers_.write_counters()) visit(writes);
 }
 
@@ -206,11 +202,9 @@ void Backups::set_write_rate(ReactionContext& context, double per_s) const {
 }
 
 bool Backups::has_write_rate(const StateView& state, double per_s) const {
-  bool has_rate = true;
-  for_each_restore([&](const Restore& r) {
-    has_rate = has_rate && state.inflow_per_s(r.missing_writes) == per_s;
+  return std::ranges::all_of(backups_, [&](const Backup& backup) {
+    return state.inflow_per_s(backup.restore.missing_writes) == per_s;
   });
-  return has_rate;
 }
 
 void Backups::forget(ReactionContext& context, FluidId lost) const {
@@ -223,11 +217,12 @@ void Backups::forget(ReactionContext& context, FluidId lost) const {
 // ---- Restores ----
 
 void Backups::on_data_lost(ReactionContext& context) const {
+  transfers_.interrupt(context);
   if (!any_exists(context)) {
     for (const MeasureId count : unrecoverable_loss_counts_) context.add_reward(count, {});
+    if (lost_writes_ != kNone<MeasureId>) context.add_reward(lost_writes_, {writes_of_lifetime_});
+    return for_each_write_counter([&](FluidId writes) { context.set_level(writes, 0.0); });
   }
-  if (lost_writes_ == kNone<MeasureId>) return;
-  transfers_.interrupt(context);
   const FluidId lost = best_restore(context).missing_writes;
   context.add_reward(lost_writes_, {1.0, kNone<DistributionId>, lost});
   forget(context, lost);

@@ -82,7 +82,7 @@ class Backups {
 
  private:
   struct Restore {
-    FluidId missing_writes = kNone<FluidId>;  ///< kNone: writes are not counted
+    FluidId missing_writes = kNone<FluidId>;  ///< kNone for a start without a backup
     DistributionId duration = kNone<DistributionId>;
     std::string crew = {};
     TimerId timer = kNone<TimerId>;
@@ -113,6 +113,7 @@ class Backups {
   BackupTransfers transfers_;
 
   MeasureId lost_writes_ = kNone<MeasureId>;
+  double writes_of_lifetime_ = 0.0;
   std::vector<MeasureId> unrecoverable_loss_counts_;
 };
 

@@ -118,7 +118,7 @@ def result_cells(design: Row) -> Row:
                                   if is_unchecked or a["matters_for"])}
     if "simulator" in design:
         cells["simulator"] = design["simulator"]
-    for objective, verdict in design.get("strict_verdicts", {}).items():
+    for objective, verdict in design.get("verdicts", {}).items():
         cells["verdict." + objective] = verdict
     for figure in figures:
         if ":" not in figure["measure"] and figure["measure"] != "seldom_seen":

@@ -211,6 +211,11 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s, const St
           ? group.write_history.add_loss(t_s, lost_writes, *group.compiled->replication_measures)
           : WriteLoss{};
   if (!ledger_.system.covered_events.contains(group.root_fault)) return;
+  const auto has_rto = [&](std::size_t s) {
+    return options.objectives.for_service(ledger_.system.services[s].name).rto_s.has_value();
+  };
+  if (is_all_lost && std::ranges::any_of(services_by_group_[group.group_index], has_rto))
+    counting_.record_objective_violation(ObjectiveKind::rto, cause_time, ledger_);
   if (options.objectives.rpo_writes &&
       (is_all_lost || incident.write_count > *options.objectives.rpo_writes))
     counting_.record_objective_violation(ObjectiveKind::rpo_writes, cause_time, ledger_);

@@ -7,10 +7,12 @@
 
 namespace nines::report {
 
+inline constexpr int kJsonSchemaVersion = 2;
+
 /// Returns the first fields of a command's JSON output. `leading_fields` go before "topology".
 inline Json json_header(const char* command, const Topology& topology,
                         const Row& leading_fields = {}) {
-  Row header{{{"schema_version", 1}, {"command", command}}};
+  Row header{{{"schema_version", kJsonSchemaVersion}, {"command", command}}};
   header.add(leading_fields).add("topology", topology.name).add("input_hash", topology.input_hash);
   return header.add("version", version()).to_json();
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "studies/estimate/rate_basis.hpp"
+#include "studies/report/format/json_fields.hpp"
 
 namespace nines::report {
 namespace {
@@ -180,7 +181,7 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
     {"met_probability_counting_requests",
      "Probability of meeting the SLO both by uptime and by the share of successful requests"},
     {"met_in_lifetimes", "Probability of no violation during the lifetime of the equipment"},
-    {"required_share", "Minimum `met_in_lifetimes` or `met_in_windows` that the plan accepts"},
+    {"required_share", "Lowest share of the runs, years or windows in which it must be met"},
     {"solved_as_one", "Whether the topology was solved as a single Markov chain"},
     {"some_outage_probability", "Probability that a run has an outage"},
     {"stands", "Whether the service stays up during the maintenance if nothing fails"},
@@ -255,7 +256,7 @@ Json object_schema_of(const Json& required, const Json& optional) {
 }
 
 Json command_output_schema(const char* command, const Json& required, const Json& optional) {
-  Row header{{{"schema_version", {{"const", 1}}},
+  Row header{{{"schema_version", {{"const", kJsonSchemaVersion}}},
               {"command", {{"const", command}}},
               {"version", kStringType}}};
   return object_schema_of(header.add({required.members()}).to_json(), optional);

@@ -125,11 +125,9 @@ std::string cheaper_design_text(const PurchaseReportFormatter& p, const Candidat
   const std::string text = design_name_html(p, design) + ": " + money_comparison_text(p, design) +
                            data_loss_comparison_text(p, design) + " " +
                            capitalise(yearly_downtime_text(p, design));
-  if (design.is_not_shown()) return text + i18n("; not shown to meet the objectives.");
-  if (design.compliance == ObjectiveCompliance::inconclusive) {
-    return text + i18n("; may not meet the objectives.");
-  }
-  if (design.compliance == ObjectiveCompliance::meets) return text + ".";
+  if (design.verdict() == Verdict::not_shown)
+    return text + i18n("; not shown to meet the objectives.");
+  if (design.verdict() == Verdict::met) return text + ".";
   if (design.assessment.objectives.size() == 1 &&
       first_broken_rule(design.assessment.estimates.rules) == nullptr &&
       p.is_downtime_objective(design.assessment.objectives.front()))
@@ -159,7 +157,7 @@ std::string alternative_text(const PurchaseReportFormatter& p, const CandidateDe
             parts_difference_text(p, design);
   }
   text += " " + downtime_comparison_text(p, design) + data_loss_comparison_text(p, design);
-  if (design.compliance == ObjectiveCompliance::misses) {
+  if (design.verdict() == Verdict::missed) {
     return text + i18n(" It misses the objective for {}.",
                        i18n.join_names(describe_missed_objectives(p, design)));
   }
@@ -188,7 +186,7 @@ const CandidateDesign* cheapest_design_bought_upfront(const PurchaseReportFormat
   const CandidateDesign* cheapest = nullptr;
   for (const CandidateDesign& d : p.purchase.designs) {
     if (!buys_later(*p.best_design()) || !d.has_estimates() || buys_later(d) ||
-        d.compliance == ObjectiveCompliance::misses)
+        d.verdict() == Verdict::missed)
       continue;
     if (cheapest == nullptr ||
         d.costs.spending_excluding_losses() < cheapest->costs.spending_excluding_losses())
@@ -251,7 +249,7 @@ std::vector<const CandidateDesign*> costlier_designs_worth_naming(
 
 bool is_dominated(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   return std::ranges::any_of(p.purchase.designs, [&](const CandidateDesign& other) {
-    return other.has_estimates() && other.compliance == ObjectiveCompliance::meets &&
+    return other.has_estimates() && other.verdict() == Verdict::met &&
            other.costs.total.value < design.costs.total.value &&
            other.downtime_per_year_s.value <= design.downtime_per_year_s.value &&
            !loses_less_data(design, other);

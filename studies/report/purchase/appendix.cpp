@@ -111,11 +111,12 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
     return html_tag("span", i18n("invalid"), "miss") +
            html_tag("small", escape_html(assessment.invalid_reason.english()));
   }
-  if (d.is_not_shown() && (assessment.is_set_aside || p.is_single_design()))
+  if (d.verdict() == Verdict::not_shown &&
+      (assessment.status == DesignStatus::not_shown || p.is_single_design()))
     return i18n("not shown");
   if (&d == p.best_design() && p.has_conclusive_choice())
     return p.is_single_design() ? i18n("meets") : i18n.in_context("verdict")("chosen");
-  if (d.compliance == ObjectiveCompliance::misses) {
+  if (d.verdict() == Verdict::missed) {
     if (other_service_over_budget(p.purchase, d) != nullptr)
       return html_tag("span", i18n("misses: {}", yearly_downtime_text(p, d)), "miss");
     const double excess_s =
@@ -131,8 +132,8 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
   if (d.cost_vs_best.value >= p.purchase.cost_tolerance_per_year * p.lifetime_years()) {
     return i18n("costs {} more", format_money(d.cost_vs_best.value));
   }
-  return d.compliance == ObjectiveCompliance::meets ? i18n("about the same cost")
-                                                    : i18n("may not meet the objectives");
+  return d.verdict() == Verdict::met ? i18n("about the same cost")
+                                     : i18n("may not meet the objectives");
 }
 
 /// Returns the kinds of data loss that some design has.

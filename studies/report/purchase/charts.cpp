@@ -81,10 +81,9 @@ Chart spending_and_downtime_axes(const PurchaseReportFormatter& p,
 std::string design_marker_svg(const PurchaseReportFormatter& p, const CandidateDesign& design,
                               Point at, double max_downtime_s) {
   const bool is_chosen = &design == p.best_design() && p.has_conclusive_choice();
-  const char* const colour = is_chosen ? kChosenColour
-                             : design.compliance == ObjectiveCompliance::misses
-                                 ? kMissedObjectiveColour
-                                 : kOtherColour;
+  const char* const colour = is_chosen                             ? kChosenColour
+                             : design.verdict() == Verdict::missed ? kMissedObjectiveColour
+                                                                   : kOtherColour;
   if (design.downtime_per_year_s.value <= max_downtime_s)
     return svg_circle(at, is_chosen ? 5 : 3.4, svg_fill_attribute(colour));
   return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4),

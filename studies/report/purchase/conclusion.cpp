@@ -25,9 +25,7 @@ std::string violation_frequency_text(const PurchaseReportFormatter& p, const Obj
   if (o.share_of_windows_met) {
     return p.i18n("violated in {} of 100 {}", violations, slo_windows_text(p.i18n, o.window_s));
   }
-  return o.share_of_lifetimes_met
-             ? p.i18n("violated in {} of 100 periods of {}", violations, p.lifetime_text())
-             : p.i18n("violated in {} of 100 cases", violations);
+  return p.i18n("violated in {} of 100 years", violations);
 }
 
 /// Names an objective with its limit and, unless a mean decides, how often it is violated.
@@ -36,28 +34,6 @@ std::string objective_with_limit_text(const PurchaseReportFormatter& p, const Ob
   return p.i18n(
       "{} ({}{})", p.measure_label(o.measure), p.limit_text(o),
       p.language == Language::korean && !odds.empty() ? "(" + odds.substr(2) + ")" : odds);
-}
-
-bool rests_on_assumed_outage_length(const CandidateDesign& design, const ObjectiveResult& result) {
-  return std::ranges::any_of(design.assessment.estimates.objectives, [&](const auto& o) {
-    return key_of(o.kind) == result.measure && nines::rests_on_assumed_outage_length(o);
-  });
-}
-
-bool is_missed(const CandidateDesign& design, const ObjectiveResult& o) {
-  if (rests_on_assumed_outage_length(design, o)) return false;
-  const std::optional<Estimate> met = o.share_met();
-  const bool misses = o.mean ? (o.is_minimum ? o.mean->high < o.limit : o.mean->low > o.limit)
-                             : met && met->high < o.required_share;
-  return misses || o.measure == design.assessment.missed_objective;
-}
-
-/// True if the page begins with an event that may miss the objective, so it must not call it met.
-bool has_worst_event(const PurchaseReportFormatter& p, const ObjectiveResult& objective) {
-  return std::ranges::any_of(
-      p.purchase.checked_assessment().objectives, [&](const ObjectiveEstimate& o) {
-        return key_of(o.kind) == objective.measure && o.event_verdict && o.event_verdict->worst;
-      });
 }
 
 /// Says which hours count, and how long the service is down if all hours count.
@@ -146,10 +122,7 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
   std::vector<std::string> sentences;
   if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
     const std::string allowed = p.exact_duration(*budget_s);
-    if (design.downtime_per_year_s.high > *budget_s) {
-      sentences.push_back(
-          i18n("Its downtime is close to the limit of {} in an average year.", allowed));
-    } else if (p.counts_service_hours()) {
+    if (p.counts_service_hours()) {
       sentences.push_back(i18n(
           "It meets the {} objective: an average year is down {} in service hours, {} allowed.",
           p.availability_target_text(), p.rounded_duration_text(design.downtime_per_year_s),
@@ -164,8 +137,7 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
   }
   std::vector<std::string> other_objectives;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if ((!p.is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s) &&
-        !has_worst_event(p, o) && !rests_on_assumed_outage_length(design, o))
+    if (!p.is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s)
       other_objectives.push_back(objective_with_limit_text(p, o));
   }
   if (!other_objectives.empty()) {
@@ -236,10 +208,7 @@ std::string choice_reason_text(const PurchaseReportFormatter& p, const Candidate
   const std::string losses_note = p.has_priced_losses() ? i18n(", losses included") : "";
   if (cheapest_of_all)
     return i18n("The cheapest of the {} designs compared{}.", count, losses_note);
-  return p.purchase.choice_for_every_event
-             ? i18n("The cheapest of {} designs that meets the objectives in most years{}.", count,
-                    losses_note)
-             : i18n("The cheapest of {} designs that meets the objectives{}.", count, losses_note);
+  return i18n("The cheapest of {} designs that meets the objectives{}.", count, losses_note);
 }
 
 /// Adds a sentence for each group that scales: its size limits, or when members must be ordered.
@@ -299,7 +268,7 @@ PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
   if (p.purchase.search && !chosen.factor_settings.empty())
     conclusion.sentences.push_back(p.i18n("The design: {}.", p.design_name(chosen)));
   add_scaling_sentences(p, chosen, conclusion.sentences);
-  if (p.purchase.objective_not_shown() == nullptr) {
+  if (chosen.verdict() == Verdict::met) {
     append(conclusion.sentences, met_objective_sentences(p, chosen));
   } else {
     conclusion.sentences.front() = p.i18n("As modelled, the choice is {}.", p.design_name(chosen));
@@ -325,6 +294,9 @@ PurchaseConclusion conclude_none_feasible(const PurchaseReportFormatter& p,
     conclusion.sentences.push_back(i18n("The closest, {}, is {}; the limit is {}.",
                                         p.design_name(nearest), yearly_downtime_text(p, nearest),
                                         p.exact_duration(*purchase.yearly_downtime_budget_s)));
+  } else if (nearest.verdict() != Verdict::missed) {
+    conclusion.sentences.push_back(
+        i18n("The closest, {}, is not shown to meet the objectives.", p.design_name(nearest)));
   } else {
     conclusion.sentences.push_back(i18n("The closest, {}, misses the objective for {}.",
                                         p.design_name(nearest),
@@ -348,13 +320,13 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<const CandidateDesign*> contenders;
   for (const CandidateDesign& design : p.purchase.designs) {
-    if (design.has_estimates() && design.compliance != ObjectiveCompliance::misses)
+    if (design.has_estimates() && design.verdict() != Verdict::missed)
       contenders.push_back(&design);
   }
   sort_stably(contenders, {}, [](const CandidateDesign* d) { return d->costs.total.value; });
   // Drop designs that cost significantly more than a design that meets the objectives.
   const auto cheapest_feasible =
-      std::ranges::find(contenders, ObjectiveCompliance::meets, &CandidateDesign::compliance);
+      std::ranges::find(contenders, Verdict::met, &CandidateDesign::verdict);
   const double max_cost =
       cheapest_feasible == contenders.end() ? HUGE_VAL : (*cheapest_feasible)->costs.total.high;
   std::erase_if(contenders,
@@ -395,13 +367,15 @@ std::string single_design_headline(const PurchaseReportFormatter& p,
       p.counts_service_hours()
           ? i18n("{} in service hours, {} allowed", time, p.exact_duration(budget_s.value_or(0.0)))
           : i18n("down {} a year", time);
-  if (!budget_s) return capitalise(downtime);
+  if (design.verdict() == Verdict::not_shown)
+    return i18n("Not shown that this design meets the objectives");
+  if (!budget_s)
+    return design.verdict() == Verdict::met ? capitalise(downtime) : i18n("Misses an objective");
   const std::string goal =
       p.availability_target_text().empty() ? i18n("its objective") : p.availability_target_text();
-  if (design.downtime_per_year_s.low > *budget_s) return i18n("Misses {}: {}", goal, downtime);
-  if (design.downtime_per_year_s.high > *budget_s) return i18n("Close to the limit: {}", downtime);
-  return describe_missed_objectives(p, design).empty() ? i18n("Meets {}: {}", goal, downtime)
-                                                       : i18n("Misses an objective");
+  if (design.verdict() == Verdict::met) return i18n("Meets {}: {}", goal, downtime);
+  return design.downtime_per_year_s.low > *budget_s ? i18n("Misses {}: {}", goal, downtime)
+                                                    : i18n("Misses an objective");
 }
 
 PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
@@ -421,7 +395,10 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
                                       : design.year_forecasts.front().downtime_probabilities;
     if (p.purchase.varies_by_year) {
       add_over_budget_year_sentence(p, design, conclusion.sentences);
-    } else if (probabilities && !design.compiled->topology->objectives.window_s) {
+    } else if (probabilities && !design.compiled->topology->objectives.window_s &&
+               std::ranges::none_of(design.assessment.estimates.objectives, [](const auto& o) {
+                 return o.met_probability_with_requests.has_value();
+               })) {
       conclusion.sentences.push_back(
           i18n("{} of 100 years exceed that limit.",
                capitalise(p.cases_in_100_text(probabilities->over_budget, "years"))));
@@ -431,24 +408,11 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
     conclusion.sentences.push_back(i18n("No objective was set."));
   }
   std::vector<std::string> met;
-  bool has_other_objectives = design.assessment.missed_objective == "request_availability";
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if (p.is_downtime_objective(o)) continue;
-    has_other_objectives = true;
-    if (!is_missed(design, o) && !has_worst_event(p, o) &&
-        !rests_on_assumed_outage_length(design, o))
+    if (!p.is_downtime_objective(o) && o.verdict == Verdict::met)
       add_unique(met, objective_with_limit_text(p, o));
   }
-  const std::vector<std::string> missed = describe_missed_objectives(p, design);
-  if (!missed.empty() && has_other_objectives) {
-    conclusion.sentences.push_back(i18n("Missed: {}.", i18n.join_names(missed)));
-  }
-  if (!met.empty()) {
-    const bool is_open = design.compliance == ObjectiveCompliance::inconclusive ||
-                         p.purchase.objective_not_shown() != nullptr;
-    conclusion.sentences.push_back(
-        i18n(is_open ? "Other objectives: {}." : "Met: {}.", i18n.join_names(met)));
-  }
+  if (!met.empty()) conclusion.sentences.push_back(i18n("Met: {}.", i18n.join_names(met)));
   return conclusion;
 }
 
@@ -484,7 +448,7 @@ std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatte
                                                     const CandidateDesign& design) {
   std::vector<std::string> names;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if (!is_missed(design, o)) continue;
+    if (o.verdict != Verdict::missed && o.measure != design.assessment.missed_objective) continue;
     if (!o.mean) {
       add_unique(names, objective_with_limit_text(p, o));
       continue;
@@ -505,8 +469,7 @@ std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatte
 }
 
 std::string yearly_downtime_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
-  const bool overloaded =
-      design.assessment.overload_cause && design.compliance == ObjectiveCompliance::misses;
+  const bool overloaded = design.assessment.overload_cause && design.verdict() == Verdict::missed;
   if (const ServiceEstimates* const other = other_service_over_budget(p.purchase, design)) {
     return p.i18n(
         overloaded ? "the service {} is overloaded {} a year" : "the service {} is down {} a year",
@@ -545,10 +508,7 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
   const Assessment& estimates = p.purchase.checked_assessment();
   const Localiser& i18n = p.i18n;
   std::string warning;
-  const ObjectiveEstimate* const unshown = p.purchase.objective_not_shown();
-  const bool has_verdict = p.is_single_design() || p.has_conclusive_choice();
-  if (unshown != nullptr && has_verdict &&
-      p.best_design()->compliance != ObjectiveCompliance::misses)
+  if (p.has_conclusive_choice() && p.best_design()->verdict() == Verdict::not_shown)
     conclusion.headline = i18n("Not shown that this design meets the objectives");
   if (typical && typical->is_different) {
     warning =
@@ -557,10 +517,6 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
              typical->chosen_index
                  ? i18n("choose {}", p.design_name(p.purchase.designs[*typical->chosen_index]))
                  : i18n("no design meets the objectives"));
-  } else if (unshown != nullptr && has_verdict) {
-    warning =
-        i18n("{}: {}.", escape_html(objective_label(i18n, *unshown)),
-             escape_html(not_shown_reason(i18n, estimates, *unshown, kDefaultRequiredShareOfRuns)));
   }
   if (!warning.empty()) {
     conclusion.sentences.insert(conclusion.sentences.begin(), html_tag("span", warning, "miss"));
@@ -572,13 +528,9 @@ static void add_assumption_caveats(const PurchaseReportFormatter& p,
 PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
   PurchaseConclusion conclusion = conclusion_without_caveats(p);
   add_assumption_caveats(p, conclusion);
-  if (std::vector<std::string> missed = missed_event_sentences(p); !missed.empty()) {
-    // The other design comes last, because the sentences in between are about this one.
-    if (p.purchase.choice_for_every_event) {
-      conclusion.sentences.push_back(std::move(missed.back()));
-      missed.pop_back();
-    }
-    conclusion.sentences.insert(conclusion.sentences.begin(), missed.begin(), missed.end());
+  if (p.is_single_design() || p.purchase.is_conclusive) {
+    const std::vector<std::string> unmet = unmet_sentences(p);
+    conclusion.sentences.insert(conclusion.sentences.begin(), unmet.begin(), unmet.end());
   }
   if (p.counts_service_hours()) conclusion.sentences.push_back(service_hours_sentence(p));
   const auto unjudged_count =

@@ -6,12 +6,12 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/estimate/permanent_loss.hpp"
-#include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/sizing.hpp"
 
@@ -114,30 +114,9 @@ SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& 
   return lines;
 }
 
-SummaryLines missed_event_notes(const Localiser& i18n, const PurchaseAnalysis& purchase,
-                                const std::function<std::string(std::size_t)>& design_name) {
-  SummaryLines lines;
-  if (!purchase.chosen_or_closest_design_index) return lines;
-  std::vector<ObjectiveKind> listed;
-  for (const ObjectiveEstimate& o : purchase.checked_assessment().objectives) {
-    if (!o.event_verdict || !o.event_verdict->worst || contains(listed, o.kind)) continue;
-    if (!is_missed_on_some_event(o) && o.must_cover_events)
-      continue;  // it is reported as not shown
-    listed.push_back(o.kind);
-    lines.push_back({objective_label(i18n, o.event_verdict->objective),
-                     event_verdict_text(i18n, *o.event_verdict),
-                     is_missed_on_some_event(o) ? SummaryTone::bad : SummaryTone::warning});
-  }
-  const std::optional<ChoiceForEveryEvent>& choice = purchase.choice_for_every_event;
-  if (!choice) return lines;
-  lines.push_back({i18n("Instead"),
-                   choice->chosen_index
-                       ? i18n("the cheapest design that misses on no event costs {} a year: {}",
-                              purchase::with_currency(i18n, format_money(choice->cost_per_year),
-                                                      purchase.currency),
-                              design_name(*choice->chosen_index))
-                       : i18n("no design that was tried meets the objectives on every event")});
-  return lines;
+SummaryLines unmet_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {
+  if (!purchase.chosen_or_closest_design_index) return {};
+  return unmet_lines(i18n, purchase.checked_assessment());
 }
 
 SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {
@@ -156,10 +135,11 @@ SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchas
     lines.push_back({i18n("Warning"), warning, SummaryTone::warning});
   };
   if (!search.is_complete) warn(i18n("the search ended early; plan again from the chosen design"));
-  if (!purchase.chosen_index && !search.steps_to_best_guess.empty())
-    lines.push_back({i18n("Closest"), i18n(search.steps_to_best_guess)});
-  if (!purchase.chosen_index && purchase.chosen_or_closest_design_index)
+  if (const auto closest = purchase.chosen_or_closest_design_index;
+      closest && !purchase.chosen_index) {
+    lines.push_back({i18n("Closest"), i18n(join_steps(search.steps_by_design[*closest]))});
     append(lines, size_notes(i18n, purchase));
+  }
   if (!search.unpriced.empty())
     warn(i18n("not tried, because they have no `cost`: {}", names(search.unpriced)));
   for (const Message& change : search.not_tried) lines.push_back({i18n("Not tried"), i18n(change)});

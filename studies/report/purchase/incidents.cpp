@@ -7,18 +7,12 @@
 
 namespace nines::report::purchase {
 
-std::vector<std::string> missed_event_sentences(const PurchaseReportFormatter& p) {
+std::vector<std::string> unmet_sentences(const PurchaseReportFormatter& p) {
+  constexpr std::size_t kMaxSentences = 4;
   std::vector<std::string> sentences;
-  // The name is HTML, so it is put in once the text around it is escaped.
-  const SummaryLines notes = missed_event_notes(p.i18n, p.purchase, [](std::size_t) { return ""; });
-  for (const SummaryLine& note : notes) {
-    std::string html = escape_html(note.label + ": " + note.text);
-    const auto& choice = p.purchase.choice_for_every_event;
-    if (&note == &notes.back() && choice && choice->chosen_index)
-      html += p.name_relative_to_best(p.purchase.designs[*choice->chosen_index]);
-    sentences.push_back(note.tone == SummaryTone::plain ? html + "."
-                                                        : html_tag("span", html + ".", "miss"));
-  }
+  const SummaryLines notes = unmet_notes(p.i18n, p.purchase);
+  for (const SummaryLine& note : first_n(notes, kMaxSentences))
+    sentences.push_back(html_tag("span", escape_html(note.label + ": " + note.text) + ".", "miss"));
   return sentences;
 }
 

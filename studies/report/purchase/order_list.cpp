@@ -119,8 +119,9 @@ std::string effect_text(const Localiser& i18n, const CandidateDesign& chosen,
   if (const RuleVerdict* const broken = first_broken_rule(other.assessment.estimates.rules))
     return i18n("misses {}", broken_rule_text(i18n, *broken));
   std::vector<std::string> texts;
-  if (other.compliance == ObjectiveCompliance::misses) texts.push_back(i18n("misses an objective"));
-  if (other.is_not_shown()) texts.push_back(i18n("is not shown to meet the objectives"));
+  if (other.verdict() == Verdict::missed) texts.push_back(i18n("misses an objective"));
+  if (other.verdict() == Verdict::not_shown)
+    texts.push_back(i18n("is not shown to meet the objectives"));
   if (is_down_less(chosen, other) || is_down_less(other, chosen)) {
     texts.push_back(i18n("down {} a year instead of {}",
                          i18n.rough_duration(other.downtime_per_year_s.value),
@@ -231,8 +232,7 @@ SummaryLines neighbour_notes(const Localiser& i18n, const PurchaseAnalysis& purc
     if (!design.has_estimates()) continue;
     if (extra(&design) < -0.5 && (cheaper == nullptr || extra(&design) > extra(cheaper)))
       cheaper = &design;
-    const bool is_safer = design.compliance != ObjectiveCompliance::misses &&
-                          !design.is_not_shown() && !is_down_less(chosen, design) &&
+    const bool is_safer = design.verdict() == Verdict::met && !is_down_less(chosen, design) &&
                           !loses_data_less_often(chosen, design) &&
                           (is_down_less(design, chosen) || loses_data_less_often(design, chosen));
     if (is_safer && extra(&design) > 0.5 && (safer == nullptr || extra(&design) < extra(safer)))

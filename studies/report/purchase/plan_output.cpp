@@ -16,15 +16,11 @@
 #include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 #include "topologies/editing/changes/differences.hpp"
 
 namespace nines::report {
 namespace {
-
-const char* verdict_name(nines::DesignVerdict verdict) {
-  constexpr std::array kVerdictNames{"open", "meets", "misses", "costs_more"};
-  return kVerdictNames.at(static_cast<std::size_t>(verdict));
-}
 
 /// Returns `d.cost_per_year` with the cost's confidence interval, widened to contain that value.
 Estimate yearly_cost(const DesignAssessment& d) {
@@ -63,14 +59,12 @@ Json objectives_json(const DesignAssessment& d) {
     Json entry = {{"measure", o.measure}, {o.is_minimum ? "at_least" : "at_most", o.limit}};
     if (o.mean) entry["mean"] = estimate_json(*o.mean);
     if (o.share_of_years_met) entry["met_in_years"] = estimate_json(*o.share_of_years_met);
-    if (o.share_of_lifetimes_met)
-      entry["met_in_lifetimes"] = estimate_json(*o.share_of_lifetimes_met);
     if (o.share_of_windows_met) {
       entry["window_s"] = o.window_s;
       entry["met_in_windows"] = estimate_json(*o.share_of_windows_met);
     }
-    if (o.share_of_lifetimes_met || o.share_of_windows_met)
-      entry["required_share"] = o.required_share;
+    if (o.required_share > 0) entry["required_share"] = o.required_share;
+    entry["verdict"] = key_of(o.verdict);
     all.push_back(std::move(entry));
   }
   return all;
@@ -84,10 +78,10 @@ bool has_availability_windows(const DesignAssessment& d) {
 }
 
 /// Returns "79 % of 30-day windows".
-std::string windows_met_text(const ObjectiveResult& o) {
+std::string periods_text(const ObjectiveResult& o, double share) {
   const Localiser i18n(Language::english);
-  return i18n.rounded_percent(o.share_of_windows_met->value) + " of " +
-         slo_windows_text(i18n, o.window_s);
+  return i18n.rounded_percent(share) + " of " +
+         (o.share_of_windows_met ? slo_windows_text(i18n, o.window_s) : "years");
 }
 
 /// Returns the share of years that meet the availability objective, or nullopt if there is none.
@@ -115,16 +109,8 @@ std::string objective_display_name(const std::string& measure) {
                                      : format_measure_name(measure);
 }
 
-/// Formats the probability of a violation: "71 % probability of a violation in 5 years".
-std::string violation_probability_text(const Estimate& met, double lifetime_s) {
-  const bool was_violated = met.value < 1.0;
-  return fmt::format("{}{} % probability of a violation in {}", was_violated ? "" : "less than ",
-                     format_decimal(100 * (1 - (was_violated ? met.value : met.low)), 2),
-                     format_period(lifetime_s));
-}
-
 /// Describes the missed objective: "misses outages a year by 0.31", or how often it is violated.
-std::string missed_objective_text(const DesignAssessment& d, double lifetime_s) {
+std::string missed_objective_text(const DesignAssessment& d) {
   if (const RuleVerdict* const broken = first_broken_rule(d.estimates.rules))
     return "misses " + broken->name.english();
   const std::string objective = objective_display_name(d.missed_objective);
@@ -135,18 +121,14 @@ std::string missed_objective_text(const DesignAssessment& d, double lifetime_s) 
   }
   for (const ObjectiveResult& o : d.objectives) {
     if (o.measure != d.missed_objective) continue;
-    if (o.share_of_windows_met)
-      return fmt::format("misses {}: met in only {}", objective, windows_met_text(o));
-    if (const ObjectiveEstimate* const missed = find_objective_missed_on_some_event(d.estimates);
-        missed != nullptr && missed->must_cover_events && key_of(missed->kind) == o.measure) {
-      return fmt::format(
-          "misses {} on {}", objective,
-          incident_label(Localiser(Language::english), *missed->event_verdict->worst));
+    for (const ObjectiveEstimate& missed : d.estimates.objectives) {
+      if (key_of(missed.kind) == o.measure && judge(missed) == VerdictReason::event)
+        return fmt::format(
+            "misses {} on {}", objective,
+            incident_label(Localiser(Language::english), *missed.event_verdict->worst));
     }
-    if (o.share_of_lifetimes_met) {
-      return fmt::format("misses {}: {}", objective,
-                         violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
-    }
+    if (o.required_share > 0)
+      return fmt::format("misses {} in {}", objective, periods_text(o, 1.0 - o.share_met()->value));
     if (!o.mean) break;
     const double shortfall = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
     if (!(shortfall > 0) || !std::isfinite(shortfall)) break;
@@ -180,23 +162,22 @@ bool misses_availability(const DesignAssessment& d) {
 
 /// Explains the verdict on a design in a few words.
 std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
-                           const PurchaseAnalysis& purchase, double lifetime_s) {
-  if (purchase.designs[d.design_index].is_not_shown() &&
-      (d.is_set_aside || d.verdict == nines::DesignVerdict::feasible))
-    return "NOT SHOWN";
+                           const PurchaseAnalysis& purchase) {
+  if (d.status == DesignStatus::not_shown ||
+      (d.status == DesignStatus::feasible &&
+       purchase.designs[d.design_index].verdict() != Verdict::met))
+    return purchase.designs[d.design_index].verdict() == Verdict::missed ? "MISSED" : "NOT SHOWN";
   const std::string overload = allowed_overload_text(d);
-  switch (d.verdict) {
-    case nines::DesignVerdict::feasible:
+  switch (d.status) {
+    case DesignStatus::feasible:
       if (d.objectives.empty() && d.estimates.rules.empty())
         return result.is_conclusive ? "the cheapest" : "undecided";
-      if (find_objective_missed_on_some_event(d.estimates) != nullptr)
-        return "passes, but misses on a rare event";
       return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
-    case nines::DesignVerdict::infeasible:
+    case DesignStatus::infeasible:
       if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason.english();
       return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
-                                                        : missed_objective_text(d, lifetime_s);
-    case nines::DesignVerdict::costs_more: {
+                                                        : missed_objective_text(d);
+    case DesignStatus::costs_more: {
       if (misses_availability(d)) return "misses availability";
       const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
       if (extra_cost >=
@@ -208,7 +189,8 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
           d.unavailability > result.designs[*result.chosen_index].unavailability;
       return is_down_longer ? "same cost, more downtime" : "same cost, within the tolerance";
     }
-    case nines::DesignVerdict::undecided:
+    case DesignStatus::not_shown:
+    case DesignStatus::undecided:
       break;
   }
   return result.is_conclusive ? "" : "undecided";
@@ -263,17 +245,17 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
     recovery_objectives.push_back("RPO " + format_number(*o.rpo_writes) + " writes");
   if (o.rpo_s) recovery_objectives.push_back("RPO " + format_duration(*o.rpo_s));
   if (!recovery_objectives.empty()) {
-    if (o.covers) recovery_objectives.emplace_back("on every covered event");
-    out += fmt::format("  objective: {2}, with {0:.10g} % probability of no violation in {1}\n",
-                       100.0 * study.plan_settings.required_share_of_lifetimes,
-                       format_period(loaded.base_topology->topology->costs.asset_lifetime_s),
-                       join(recovery_objectives, ", "));
+    const std::optional<double> of_lifetimes = study.plan_settings.required_share_of_lifetimes;
+    out += fmt::format("  objective: {}, on every {} event and in {:.10g} % of {}\n",
+                       join(recovery_objectives, ", "), o.covers.is_all() ? "single" : "covered",
+                       100.0 * of_lifetimes.value_or(o.required_share_for_others),
+                       of_lifetimes ? "lifetimes" : "years");
   }
   out += horizon_text(result.horizon);
   const std::string tolerance =
       study.plan_settings.bounds.empty()
           ? ""
-          : fmt::format(" · results within {:.3g} % of a limit may count as met or missed",
+          : fmt::format(" · a design within {:.3g} % of a limit may be rejected",
                         bound_tolerance_percent(study.plan_settings));
   out += style.faint(fmt::format("  {} · {} runs in {} · seed {}{}\n\n",
                                  format_count(result.designs.size(), "design"),
@@ -282,43 +264,42 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
   return out;
 }
 
-std::string missed_events_text(const Study& study, const PurchaseAnalysis& purchase,
-                               const AnsiStyle& style) {
+/// Names what stands in the way of the best design.
+std::string unmet_text(const Study& study, const PurchaseAnalysis& purchase,
+                       const AnsiStyle& style) {
   const Localiser english(Language::english);
-  SummaryLines lines = missed_event_notes(english, purchase, [&](std::size_t d) {
-    return fmt::format("design {}, {}", d + 1,
-                       study.search ? english(join_steps(study.search->steps_by_design[d]))
-                                    : study.design_title(d));
-  });
-  if (lines.empty()) return {};
-  if (purchase.choice_for_every_event)
-    lines.push_back({lines.back().label, "write `covers: all` in objectives to require that"});
-  return fmt::format(
-      "Design {}, the {}, on the bad day:\n{}\n", *purchase.chosen_or_closest_design_index + 1,
-      purchase.chosen_index ? "choice" : "closest", summary_lines_text(lines, style));
+  SummaryLines lines = unmet_notes(english, purchase);
+  if (lines.empty() || (purchase.chosen_index && !purchase.is_conclusive)) return {};
+  append(lines, acceptance_lines(english, purchase.checked_assessment()));
+  const std::size_t best = *purchase.chosen_or_closest_design_index;
+  return fmt::format("\nThe {} is design {}: {}\n{}", purchase.chosen_index ? "choice" : "closest",
+                     best + 1, study.design_title(best), summary_lines_text(lines, style));
 }
 
 std::string chosen_design_text(const Study& study, const PlanResult& result,
-                               const PurchaseAnalysis& purchase, double lifetime_s,
-                               const AnsiStyle& style) {
+                               const PurchaseAnalysis& purchase, const AnsiStyle& style) {
   if (!result.chosen_index && !result.is_conclusive) {
     return style.warning("Undecided: no design is known to meet the objectives.") + "\n";
   }
-  if (!result.chosen_index) return style.bad("No design meets the objectives.") + "\n";
+  if (!result.chosen_index) {
+    const bool is_open =
+        std::ranges::count(result.designs, Verdict::not_shown, &DesignAssessment::verdict) > 0;
+    return style.bad(is_open ? "No design is shown to meet the objectives."
+                             : "No design meets the objectives.") +
+           "\n";
+  }
   const DesignAssessment& chosen = result.designs[*result.chosen_index];
   std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.design_index + 1,
                                                       study.design_title(chosen.design_index)))) +
                     "\n";
-  const bool are_objectives_shown = purchase.objective_not_shown() == nullptr;
+  const bool are_objectives_shown = purchase.designs[chosen.design_index].verdict() == Verdict::met;
   const Estimate cost = yearly_cost(chosen);
   const std::string price = fmt::format(
       "{} a year{}", price_text(chosen.estimates, cost.value),
       cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
   if (result.is_conclusive) {
-    const char* const condition = !are_objectives_shown ? " that passes as modelled"
-                                  : find_objective_missed_on_some_event(chosen.estimates) != nullptr
-                                      ? " that meets the objectives in most years"
-                                      : " that meets the objectives";
+    const char* const condition =
+        are_objectives_shown ? " that meets the objectives" : " as modelled";
     out += fmt::format("  the cheapest{}{}, with {:.10g} % confidence: {}\n",
                        study.search ? " finalist" : "",
                        chosen.objectives.empty() && chosen.estimates.rules.empty() ? "" : condition,
@@ -347,12 +328,9 @@ std::string chosen_design_text(const Study& study, const PlanResult& result,
             : format_percent_digits(met->value, 0.5 * (met->high - met->low)) + " % of years");
   }
   for (const ObjectiveResult& o : chosen.objectives) {
-    if (o.share_of_windows_met)
-      out += fmt::format("  the {} objective is met in {}\n", o.measure, windows_met_text(o));
-    if (o.share_of_lifetimes_met) {
-      out += fmt::format("  {}: {}\n", objective_display_name(o.measure),
-                         violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
-    }
+    if (o.required_share > 0)
+      out += fmt::format("  the {} objective is met in {}\n", objective_display_name(o.measure),
+                         periods_text(o, o.share_met()->value));
   }
   return out;
 }
@@ -387,25 +365,24 @@ std::vector<std::string> design_table_cells(const DesignAssessment& d, std::size
 }
 
 /// Returns the header of the column that shows how often `o` is met, and its text in the legend.
-std::pair<std::string, std::string> share_met_header_and_meaning(const ObjectiveResult& o,
-                                                                 double lifetime_s) {
+std::pair<std::string, std::string> share_met_header_and_meaning(const ObjectiveResult& o) {
   if (o.share_of_windows_met) {
     return {"windows meeting " + o.measure,
-            fmt::format("share of {} that meet the SLO; at least half must",
-                        slo_windows_text(Localiser(Language::english), o.window_s))};
+            fmt::format("share of {} that meet the SLO; {:.10g} % must",
+                        slo_windows_text(Localiser(Language::english), o.window_s),
+                        100.0 * o.required_share)};
   }
   if (o.mean)
     return {"years within SLO", "share of simulated years that meet the availability objective"};
   const std::string name = objective_display_name(o.measure);
-  const std::string period = format_period(lifetime_s);
-  return {fmt::format("{} met for {}", name, period),
-          fmt::format("probability of no {} violation in the equipment's lifetime", name)};
+  return {"years within " + name,
+          fmt::format("share of simulated years without a miss; {:.4g} % are required",
+                      100.0 * o.required_share)};
 }
 
 /// Tabulates all designs or, if many, the chosen one, the Pareto front and the best infeasible.
 std::string designs_table_text(const Study& study, const PlanResult& result,
-                               const PurchaseAnalysis& purchase, double lifetime_s,
-                               const AnsiStyle& style) {
+                               const PurchaseAnalysis& purchase, const AnsiStyle& style) {
   std::vector<const DesignAssessment*> shown;
   bool has_misses = false;
   for (const DesignAssessment& d : result.designs) {
@@ -430,7 +407,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
       if (needs_own_table_column(o) && (o.mean || !o.share_met()))
         headers.push_back(format_measure_name(o.measure));
       if (o.share_met() && !(o.mean && has_availability_windows(*simulated))) {
-        const auto [header, meaning] = share_met_header_and_meaning(o, lifetime_s);
+        const auto [header, meaning] = share_met_header_and_meaning(o);
         headers.push_back(header);
         const std::string line = fmt::format("  {}: {}\n", header, meaning);
         if (legend.find(line) == std::string::npos) legend += line;
@@ -452,7 +429,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
       cells.push_back(label.value_or("·"));
     for (std::string& cell : design_table_cells(*d, metric_columns))
       cells.push_back(std::move(cell));
-    cells.push_back(verdict_reason(*d, result, purchase, lifetime_s));
+    cells.push_back(verdict_reason(*d, result, purchase));
     table.add_row(cells);
   }
   if (std::ranges::any_of(shown, may_lack_rare_causes, &DesignAssessment::estimates))
@@ -472,12 +449,9 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
 std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
-  const double lifetime_s = loaded.base_topology->topology->costs.asset_lifetime_s;
   return plan_header_text(loaded, result, style, elapsed_s) +
-         missed_events_text(study, purchase, style) +
-         chosen_design_text(study, result, purchase, lifetime_s, style) +
-         purchase_text(study, purchase, style) +
-         designs_table_text(study, result, purchase, lifetime_s, style);
+         chosen_design_text(study, result, purchase, style) + unmet_text(study, purchase, style) +
+         purchase_text(study, purchase, style) + designs_table_text(study, result, purchase, style);
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
@@ -501,15 +475,16 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
   }
   json["designs"] = Json::array();
   for (const DesignAssessment& d : result.designs) {
-    Json entry = {
-        {"design", d.design_index + 1},       {"label", study.design_label(d.design_index)},
-        {"verdict", verdict_name(d.verdict)}, {"runs", d.runs},
-        {"on_front", d.is_pareto_optimal},    {"cost_per_year", nullptr},
-        {"unavailability", nullptr}};
+    Json entry = {{"design", d.design_index + 1},
+                  {"label", study.design_label(d.design_index)},
+                  {"verdict", key_of(purchase.designs[d.design_index].verdict())},
+                  {"runs", d.runs},
+                  {"on_front", d.is_pareto_optimal},
+                  {"cost_per_year", nullptr},
+                  {"unavailability", nullptr}};
     entry["reason"] = result.chosen_index == d.design_index && result.is_conclusive
                           ? "chosen"
-                          : verdict_reason(d, result, purchase,
-                                           loaded.base_topology->topology->costs.asset_lifetime_s);
+                          : verdict_reason(d, result, purchase);
     if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason.english();
     if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
     if (d.yearly_cost_above_chosen_design)
@@ -522,7 +497,6 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
       entry["unavailability"] = estimate_json(s.unavailability);
     }
     if (d.runs > 0) entry["objectives"] = objectives_json(d);
-    entry["strict_verdict"] = purchase.designs[d.design_index].strict_verdict_name();
     if (may_lack_rare_causes(d.estimates)) entry["rare_causes_may_be_missing"] = true;
     json["designs"].push_back(std::move(entry));
   }
@@ -536,14 +510,13 @@ std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result,
   const auto row_of = [&](const DesignAssessment& d) {
     const std::optional<Estimate> met = share_of_years_meeting_availability(d);
     return design_levels_row(study, d.design_index)
-        .add({{{"verdict", verdict_name(d.verdict)},
+        .add({{{"verdict", key_of(purchase.designs[d.design_index].verdict())},
                {"chosen", result.chosen_index == d.design_index},
                {"on_front", d.is_pareto_optimal},
                {"runs", d.runs},
                {"cost_per_year", d.cost_per_year},
                {"unavailability", d.unavailability},
                {"availability_met_in_years", met ? Json(met->value) : Json()},
-               {"strict_verdict", purchase.designs[d.design_index].strict_verdict_name()},
                {"rare_causes_may_be_missing", may_lack_rare_causes(d.estimates)}}});
   };
   std::vector<Row> rows{row_of({})};

@@ -8,6 +8,7 @@
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -121,16 +122,10 @@ std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purc
   const Localiser english(Language::english);
   const Assessment& chosen = purchase.checked_assessment();
   SummaryLines lines;
-  if (const ObjectiveEstimate* const o = purchase.objective_not_shown()) {
-    lines.push_back({"NOT SHOWN",
-                     objective_label(english, *o) + ": " +
-                         not_shown_reason(english, chosen, *o, kDefaultRequiredShareOfRuns),
-                     SummaryTone::bad});
-  }
   if (purchase.typical_choice && purchase.typical_choice->is_different) {
     const TypicalChoice& typical = *purchase.typical_choice;
     lines.push_back(
-        {"NOT SHOWN",
+        {"Warning",
          fmt::format("this design wins only if {}. With typical values, {}",
                      claims_text(english, assumptions_behind_choice(typical)),
                      typical.chosen_index
@@ -212,19 +207,14 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   add_order_json(purchase, plan);
   if (purchase.search) plan["search"] = search_json(purchase);
   if (!purchase.chosen_or_closest_design_index) return;
-  if (purchase.chosen_index) {
-    add_assumptions_json(plan, purchase.checked_assessment());
-    add_design_incidents_json(plan, purchase.checked_assessment());
-    const std::string_view verdict = purchase.designs[*purchase.chosen_index].strict_verdict_name();
-    plan["strict_verdict"] = verdict == "met" ? "met" : "not_shown";
-  }
+  if (!purchase.chosen_index) plan["closest"] = *purchase.chosen_or_closest_design_index + 1;
+  add_assumptions_json(plan, purchase.checked_assessment());
+  add_design_incidents_json(plan, purchase.checked_assessment());
+  add_verdicts_json(plan, purchase.checked_assessment());
+  plan["verdict"] = key_of(purchase.designs[*purchase.chosen_or_closest_design_index].verdict());
   if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
     const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;
     plan["chosen_with_typical_values"] = chosen ? Json(*chosen + 1) : Json(nullptr);
-  }
-  if (const auto& choice = purchase.choice_for_every_event) {
-    plan["chosen_for_every_event"] =
-        choice->chosen_index ? Json(*choice->chosen_index + 1) : Json(nullptr);
   }
   plan["lifetime_s"] = purchase.asset_lifetime_s;
   plan["currency"] = purchase.currency;

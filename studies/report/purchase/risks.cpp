@@ -176,8 +176,7 @@ ReportSection improvements_section(const PurchaseReportFormatter& p, Detail deta
     std::string text = html_tag("b", i18n("Without {}", escape_html(label))) +
                        i18n(": down {} a year", p.rounded_duration_text(remaining_s)) +
                        attributed.note;
-    if (budget_s && p.best_design()->compliance == ObjectiveCompliance::misses &&
-        remaining_s.high < *budget_s)
+    if (budget_s && p.best_design()->verdict() == Verdict::missed && remaining_s.high < *budget_s)
       text += i18n(", within the limit");
     if (cost_per_s > 0) {
       text += i18n(". That cuts losses by {} a year",

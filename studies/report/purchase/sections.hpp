@@ -56,8 +56,8 @@ inline bool has_unseen_priced_write_losses(const LifetimeCosts& costs) {
 }
 
 // Defined in incidents.cpp.
-/// Says on which events the best design misses an RTO or RPO, and which design does not.
-std::vector<std::string> missed_event_sentences(const PurchaseReportFormatter& p);
+/// Names what the best design misses, or is not shown to meet.
+std::vector<std::string> unmet_sentences(const PurchaseReportFormatter& p);
 /// Lists the incidents of the best design that matter, and its permanent losses.
 PageBlock incidents_block(const PurchaseReportFormatter& p);
 

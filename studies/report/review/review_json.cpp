@@ -175,7 +175,8 @@ Json missed_incident_schema() {
 
 std::string review_json(const Review& review, const ImportResult& imported,
                         const std::string& stopped_by) {
-  Json json = {{"schema_version", 1}, {"command", "review"}, {"version", version()}};
+  Json json = {
+      {"schema_version", kJsonSchemaVersion}, {"command", "review"}, {"version", version()}};
   json["import"] = import_summary_json(imported.summary);
   json["seed"] = review.options.seed;
   json["confidence"] = review.options.confidence;

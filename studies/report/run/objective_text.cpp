@@ -6,7 +6,7 @@
 
 #include "studies/report/run/text_sections.hpp"
 #include "studies/report/summary/assumed.hpp"
-#include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -37,36 +37,19 @@ std::string objective_requirement_text(const Objective& o) {
                      o.target == 1 ? "" : "s");
 }
 
-/// Returns the verdict. An objective can count as met although some runs or windows miss it.
-std::string objective_status_text(const ObjectiveEstimate& o, ObjectiveStatus status,
-                                  const char* period, const AnsiStyle& style) {
-  if (status == ObjectiveStatus::met) {
-    const double share = o.effective_met_probability().value;
-    if (share >= 1.0 || o.kind == ObjectiveKind::durability) return style.good("met");
-    return style.good(
-        fmt::format("met in {} {}s", share > 0.5 ? "most" : "the required share of", period));
-  }
-  return style.bad(status == ObjectiveStatus::missed_on_average ? "MISSED on average" : "MISSED");
-}
-
 std::string share_as_percent_digits(double share) {
   return format_number(100.0 * std::max(0.0, share));
 }
 
-/// Returns how often the objective is met. `period` is "run" or "window".
-std::string objective_frequency_text(const ObjectiveEstimate& o, ObjectiveStatus status,
-                                     const char* period, const AnsiStyle& style) {
-  const Estimate& met = o.met_probability;
-  std::string text = fmt::format("met in {} of {}s", probability_estimate_text(met, style), period);
-  if (o.met_probability_with_requests || status == ObjectiveStatus::missed_by_requests)
-    return text + ", counting only downtime";
-  if (o.is_met_on_average) {
-    return text +
-           (*o.is_met_on_average ? "; the average meets the SLO" : "; the average misses the SLO");
-  }
-  if (!o.is_rto_or_rpo() || met.low >= 1.0) return text;
-  return fmt::format("{}, violated in {}{} %", text, met.value < 1.0 ? "" : "less than ",
-                     share_as_percent_digits(1.0 - (met.value < 1.0 ? met.value : met.low)));
+/// Returns how often the objective is missed. `period` is "run" or "window".
+std::string objective_frequency_text(const ObjectiveEstimate& o, const char* period,
+                                     const AnsiStyle& style) {
+  const Estimate missed = map_decreasing(o.met_probability, [](double met) { return 1.0 - met; });
+  const std::string share =
+      missed.value > 0 ? style.estimate_text(missed, share_as_percent_digits, "%")
+                       : fmt::format("less than {} %", share_as_percent_digits(missed.high));
+  return fmt::format("violated in {} of {}s{}", share, period,
+                     o.met_probability_with_requests ? ", counting only downtime" : "");
 }
 
 std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBudget& budget,
@@ -83,8 +66,8 @@ std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBud
           : std::string("0 %");
   return labelled_line("error budget", fmt::format("{} per {} of {}", allowance, period,
                                                    format_period(budget.window_s))) +
-         labelled_line("", style.estimate_text(budget.share_used, share_as_percent_digits,
-                                               "% used on average")) +
+         labelled_line(
+             "", style.estimate_text(*o.share_used, share_as_percent_digits, "% used on average")) +
          labelled_line("", fmt::format("probability of a breach per {}: {}", period, breach_text));
 }
 
@@ -93,25 +76,19 @@ std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBud
 std::string objective_details_text(const RunReportData& report, const ObjectiveEstimate& o,
                                    const AnsiStyle& style) {
   const char* const period = o.window_s ? "window" : "run";
-  const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
-  const bool is_doubtful = !is_shown(o, report.required_pass_fraction);
-  std::string out = labelled_line(
-      objective_kind_label(o),
-      objective_requirement_text(o) + ": " +
-          (is_missed_on_some_event(o) && o.met_probability.value >= report.required_pass_fraction
-               ? style.bad("MISSED on some events")
-           : is_doubtful ? style.warning("NOT SHOWN")
-                         : objective_status_text(o, status, period, style)));
-  if (is_doubtful) {
-    out += labelled_line("", not_shown_reason(Localiser(Language::english), report.estimates, o,
-                                              report.required_pass_fraction));
-  }
-  if (status == ObjectiveStatus::missed_by_requests)
+  const std::string text = verdict_text(Localiser(Language::english), report.estimates, o);
+  const Verdict verdict = verdict_of(o);
+  std::string out = labelled_line(objective_kind_label(o), objective_requirement_text(o));
+  std::istringstream rows(wrap_text(text, 76, "  "));
+  for (std::string row; std::getline(rows, row);)
+    out += labelled_line("", verdict == Verdict::met      ? style.good(row)
+                             : verdict == Verdict::missed ? style.bad(row)
+                                                          : style.warning(row));
+  if (judge(o) == VerdictReason::failed_requests)
     out += labelled_line("", "failed requests count unless the service sets serves_at_least");
-  if (o.kind == ObjectiveKind::durability || rests_on_assumed_outage_length(o)) return out;
-  out += labelled_line("", objective_frequency_text(o, status, period, style));
-  if (o.event_verdict && !(is_doubtful && o.event_verdict->status == EventVerdict::Status::met))
-    out += labelled_line("", event_verdict_text(Localiser(Language::english), *o.event_verdict));
+  if (o.kind == ObjectiveKind::durability || o.has_assumed_outage_length) return out;
+  if (!o.error_budget || o.met_probability_with_requests)
+    out += labelled_line("", objective_frequency_text(o, period, style));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
   return out;
 }

@@ -14,7 +14,9 @@
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_output.hpp"
+#include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -166,23 +168,25 @@ Json error_budget_json(const ObjectiveEstimate& objective) {
   const ErrorBudget& budget = *objective.error_budget;
   Json json = {{"window_s", budget.window_s}};
   if (budget.allowed_downtime_s) json["allowed_downtime_s"] = *budget.allowed_downtime_s;
-  json["share_used"] = estimate_json(budget.share_used);
+  json["share_used"] = estimate_json(*objective.share_used);
   json["breach_probability"] = estimate_json(
       map_decreasing(objective.effective_met_probability(), [](double met) { return 1.0 - met; }));
   return json;
 }
 
-Json objective_estimate_json(const ObjectiveEstimate& o, double required_share) {
+Json objective_estimate_json(const ObjectiveEstimate& o) {
   Json objective = {{"target", o.target}, {"met_probability", estimate_json(o.met_probability)}};
-  if (o.is_met_on_average) objective["met_on_average"] = *o.is_met_on_average;
+  if (o.required_share > 0)
+    objective["required_share"] = std::pow(o.required_share, o.years_per_run.value_or(1.0));
   if (o.met_probability_with_requests) {
     objective["met_probability_counting_requests"] =
         estimate_json(*o.met_probability_with_requests);
   }
   if (o.error_budget) objective["error_budget"] = error_budget_json(o);
-  objective["verdict"] = name_of(objective_status(o, required_share));
-  objective["strict_verdict"] = strict_verdict_name(o, required_share);
-  if (o.event_verdict) objective["single_events"] = event_verdict_json(o, required_share);
+  add_verdict_json(objective, judge(o));
+  if (o.event_verdict && o.event_verdict->worst)
+    objective["worst_event"] =
+        incident_label(Localiser(Language::english), *o.event_verdict->worst);
   return objective;
 }
 
@@ -351,10 +355,9 @@ std::string report_json(const RunReportData& report) {
   if (report.exact_solution != nullptr) json["exact"] = exact_comparison_json(report);
   json["objectives"] = Json::object();
   for (const ObjectiveEstimate& o : report.estimates.objectives) {
-    json["objectives"][key_with_subject(o)] =
-        objective_estimate_json(o, report.required_pass_fraction);
+    json["objectives"][key_with_subject(o)] = objective_estimate_json(o);
   }
-  add_assumptions_json(json, estimates, report.required_pass_fraction);
+  add_assumptions_json(json, estimates);
   if (has_sampled_inputs) json["input_uncertainty"] = input_uncertainty_json(report);
   if (report.input_uncertainty != nullptr)
     json["range_with_input_uncertainty"] = input_ranges_json(report);
@@ -364,6 +367,7 @@ std::string report_json(const RunReportData& report) {
   }
   add_fill_json(json, estimates.fill);
   add_rules_json(json, estimates.rules);
+  add_verdicts_json(json, estimates);
   json["assumed_repair_s"] = report.estimates.assumed_unobserved_outage_length_s;
   return json.dump(2) + "\n";
 }

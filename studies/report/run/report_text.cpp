@@ -595,8 +595,7 @@ std::string report_text(const RunReportData& unscaled, const AnsiStyle& style, d
                              estimates,
                              unscaled.uses_exponential_distributions,
                              unscaled.exact_solution,
-                             unscaled.input_uncertainty,
-                             unscaled.required_pass_fraction};
+                             unscaled.input_uncertainty};
   const std::string period = basis.label();
   const RunsSummary& summary = report.outcome.summary;
   std::string out = header_text(report, style, elapsed_s);

@@ -11,6 +11,7 @@
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_output.hpp"
 #include "studies/report/summary/rule_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -103,16 +104,16 @@ Json run_schema_definitions() {
           {"objective",
            object_schema_of(
                {{"target", kNumberType}, {"met_probability", estimate}},
-               {{"met_on_average", kBooleanType},
-                {"met_probability_counting_requests", estimate},
-                {"error_budget", object_schema_of({{"window_s", kNumberType},
-                                                   {"share_used", estimate},
-                                                   {"breach_probability", estimate}},
-                                                  {{"allowed_downtime_s", kNumberType}})},
-                {"verdict", kStringType},
-                {"single_events", event_verdict_schema()},
-                {"strict_verdict", with_description({{"enum", {"met", "missed", "not_shown"}}},
-                                                    "Verdict of --check --strict")}})}};
+               with_verdict_schema(
+                   {{"required_share", kNumberType},
+                    {"met_probability_counting_requests", estimate},
+                    {"error_budget", object_schema_of({{"window_s", kNumberType},
+                                                       {"share_used", estimate},
+                                                       {"breach_probability", estimate}},
+                                                      {{"allowed_downtime_s", kNumberType}})},
+                    {"worst_event",
+                     with_description(kStringType,
+                                      "Label of the single event that is worst for it")}}))}};
 }
 
 Json costs_schema() {
@@ -178,7 +179,8 @@ std::string run_output_schema() {
       {"import", import_summary_schema()}};
   return schema_document_text(
       "result of nines run",
-      command_output_schema("run", required, with_assumption_schemas(optional)),
+      command_output_schema("run", required,
+                            with_assumption_schemas(with_verdicts_schema(optional))),
       run_schema_definitions());
 }
 
@@ -212,29 +214,26 @@ std::string solve_output_schema() {
        {"independent_parts", kUnsignedType},
        {"solved_as_one", kBooleanType},
        {"lumped", kBooleanType}});
-  const Json objective = object_schema_of(
-      {{"measure", kStringType}, {"target", kNumberType}, {"met_in_the_long_run", kBooleanType}},
-      {{"service", kStringType},
-       {"strict_verdict",
-        with_description({{"enum", {"met", "missed", "not_shown"}}},
-                         "not_shown: passes, but rests on an unchecked assumption")}});
+  const Json objective = object_schema_of({{"measure", kStringType}, {"target", kNumberType}},
+                                          with_verdict_schema({{"service", kStringType}}));
   const Json assumed = with_assumption_schemas(Json::object());
-  const Json body =
-      command_output_schema("solve",
-                            {{"topology", kStringType},
-                             {"chain", chain},
-                             {"services", map_schema_of(schema_ref("service"))}},
-                            {{"input_hash", kStringType},
-                             {"stopped_by", kStopReasonSchema},
-                             {"memoryless", kConstTrue},
-                             {"phases", kUnsignedType},
-                             {"horizon_s", kNumberType},
-                             {"objectives", array_schema_of(objective)},
-                             {"groups", map_schema_of(object_schema_of(Json::object(), group))},
-                             {"assumptions", assumed.at("assumptions")},
-                             {"assumptions_not_checked", assumed.at("assumptions_not_checked")},
-                             {"left_out", kStringListSchema},
-                             {"import", import_summary_schema()}});
+  const Json body = command_output_schema(
+      "solve",
+      {{"topology", kStringType},
+       {"chain", chain},
+       {"services", map_schema_of(schema_ref("service"))}},
+      with_verdicts_schema({{"input_hash", kStringType},
+                            {"rules", rules_schema()},
+                            {"stopped_by", kStopReasonSchema},
+                            {"memoryless", kConstTrue},
+                            {"phases", kUnsignedType},
+                            {"horizon_s", kNumberType},
+                            {"objectives", array_schema_of(objective)},
+                            {"groups", map_schema_of(object_schema_of(Json::object(), group))},
+                            {"assumptions", assumed.at("assumptions")},
+                            {"assumptions_not_checked", assumed.at("assumptions_not_checked")},
+                            {"left_out", kStringListSchema},
+                            {"import", import_summary_schema()}}));
   return schema_document_text(
       "result of nines solve", body,
       {{"value", object_schema_of({{"value", kNumberOrNullType}})}, {"service", service}});

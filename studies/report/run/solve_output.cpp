@@ -11,46 +11,16 @@
 #include "studies/estimate/objectives.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/rule_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
 
 constexpr std::size_t kMaxCutSetRows = 8;
 constexpr std::size_t kSolutionNoteWidth = 78;
-
-/// Whether the steady-state availability meets an objective of the topology or of one service.
-struct AvailabilityObjectiveVerdict {
-  std::string service;  ///< empty: all services, each against its own target if it has one
-  double target = 0.0;
-  bool is_met = true;
-};
-
-std::vector<AvailabilityObjectiveVerdict> check_objectives(const SolutionWithInputs& result) {
-  const Objectives& objectives = result.topology.objectives;
-  std::vector<AvailabilityObjectiveVerdict> verdicts;
-  // The steady-state solution cannot restrict an objective to service hours.
-  if (objectives.service_hours) return verdicts;
-  bool all_met = true;
-  for (const ExactService& s : result.exact.services) {
-    const std::optional<double> target = objectives.for_service(s.name).availability;
-    if (s.parent_service || !target) continue;
-    const auto& services = result.topology.services;
-    const bool counts_requests =
-        s.load && (s.load->degraded_fraction > 0 || s.load->fails_requests_in_flight) &&
-        !std::ranges::find(services, s.name, &TopologyService::name)
-             ->spec.serves_at_least.is_explicit();
-    const bool is_met =
-        s.unavailability <= 1.0 - *target &&
-        !(counts_requests &&
-          is_missed_due_to_failed_requests(*target, s.unavailability, s.load->unserved_fraction));
-    all_met = all_met && is_met;
-    if (objectives.overrides.contains(s.name)) verdicts.push_back({s.name, *target, is_met});
-  }
-  if (objectives.defaults.availability)
-    verdicts.insert(verdicts.begin(), {"", *objectives.defaults.availability, all_met});
-  return verdicts;
-}
 
 /// Returns the assumptions that `nines run` would check before it calls an SLO met.
 AssumptionList assumptions_to_check(const std::vector<Assumption>& all) {
@@ -67,26 +37,27 @@ std::string format_verdicts_and_assumptions(const SolutionWithInputs& result,
                                             const AnsiStyle& style) {
   const std::vector<Assumption> assumptions = find_assumptions(result.topology);
   const AssumptionList unchecked = assumptions_to_check(assumptions);
-  const std::string passed = unchecked.empty() ? style.good("met in the steady state")
-                                               : style.warning("NOT SHOWN: passes as modelled");
-  std::string out;
-  for (const auto& [service, target, is_met] : check_objectives(result)) {
-    out += labelled_line("SLO",
-                         fmt::format("{:.10g} % availability{}: {}", target * 100.0,
-                                     service.empty() ? "" : " of " + service,
-                                     is_met ? passed : style.bad("MISSED in the steady state")));
+  const Localiser english(Language::english);
+  const Assessment assessment = result.assessment();
+  SummaryLines lines;
+  for (const ObjectiveEstimate& o : assessment.objectives) {
+    lines.push_back({objective_label(english, o),
+                     (o.subject.empty() ? "" : o.subject + ": ") +
+                         verdict_text(english, assessment, o) + error_budget_note(english, o),
+                     tone_of(verdict_of(o))});
   }
-  if (!out.empty()) out.insert(0, "\n");
+  append(lines, rule_lines(english, assessment.rules));
+  std::string out = lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
   AssumptionList lengths;
   for (const Assumption& assumption : assumptions) {
     if (assumption.idealisation->harm == HiddenHarm::outage_length) lengths.push_back(&assumption);
   }
   if (!lengths.empty()) {
-    const std::string text = "Assumed: " + claims_text(Localiser(Language::english), lengths);
+    const std::string text = "Assumed: " + claims_text(english, lengths);
     out += "\n" + style.warning(wrap_text(text, kSolutionNoteWidth, "  ")) + "\n";
   }
   if (unchecked.empty()) return out;
-  const std::string claims = unchecked_claims_text(Localiser(Language::english), unchecked);
+  const std::string claims = unchecked_claims_text(english, unchecked);
   return out + "\n" +
          style.warning(
              wrap_text("Assumed: " + claims + "; use `nines run`", kSolutionNoteWidth, "  ")) +
@@ -96,29 +67,24 @@ std::string format_verdicts_and_assumptions(const SolutionWithInputs& result,
 void add_verdicts_and_assumptions(const SolutionWithInputs& result, Json& json) {
   const std::vector<Assumption> assumptions = find_assumptions(result.topology);
   const AssumptionList unchecked = assumptions_to_check(assumptions);
-  const char* const passed = unchecked.empty() ? "met" : "not_shown";
+  const Assessment assessment = result.assessment();
   json["objectives"] = Json::array();
-  for (const auto& [service, target, is_met] : check_objectives(result)) {
-    Json entry = {{"measure", "availability"}, {"target", target}, {"met_in_the_long_run", is_met}};
-    entry["strict_verdict"] = is_met ? passed : "missed";
-    if (!service.empty()) entry["service"] = service;
+  for (const ObjectiveEstimate& o : assessment.objectives) {
+    Json entry = {{"measure", key_of(o.kind)}, {"target", o.target}};
+    add_verdict_json(entry, judge(o));
+    if (!o.subject.empty()) entry["service"] = o.subject;
     json["objectives"].push_back(std::move(entry));
   }
+  add_rules_json(json, assessment.rules);
+  add_verdicts_json(json, assessment);
   if (unchecked.empty()) return;
   json["assumptions"] = assumptions_json(unchecked, {});
   json["assumptions_not_checked"] = true;
 }
 
-/// Returns a message for each metric or objective that the solver could not compute, and why.
+/// Returns a message for each metric that the solver could not compute, and why.
 std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& result) {
   std::vector<std::string> omissions = result.exact.omitted_metric_notes;
-  for (const ExactGroup& g : result.exact.groups) {
-    if (!g.has_time_dependent_write_loss) continue;
-    omissions.push_back(
-        fmt::format("lost writes of {}: with no backup, a total data loss destroys every write so "
-                    "far, so there is no steady-state rate",
-                    g.name));
-  }
   if (result.exact.max_fitted_phases > 0 && result.with_doubled_phases == nullptr) {
     omissions.push_back(result.stopped_by
                             ? "the error of the phase-type approximation: the solver was stopped"
@@ -126,18 +92,6 @@ std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& r
                                           "phases needs more than {} states (--max-states)",
                                           format_integer(result.request.max_states)));
   }
-  const Objectives& objectives = result.topology.objectives;
-  if (objectives.find_any(ObjectiveKind::requests))
-    omissions.emplace_back("whether the request SLO is met: use `nines run`");
-  if (objectives.window_s)
-    omissions.emplace_back("the probability of an SLO breach per window: use `nines run`");
-  if (objectives.find_any(ObjectiveKind::rto))
-    omissions.emplace_back("whether the RTO is met: use `nines run`");
-  if (objectives.rpo_writes || objectives.rpo_s) {
-    omissions.push_back("whether the RPO is met: use `nines run`");
-  }
-  if (objectives.durability)
-    omissions.emplace_back("whether the durability is met: use `nines run`");
   return omissions;
 }
 
@@ -385,8 +339,10 @@ std::string format_group(const ExactGroup& g, const AnsiStyle& style) {
 
 }  // namespace
 
-bool meets_availability_objectives(const SolutionWithInputs& result) {
-  return std::ranges::all_of(check_objectives(result), &AvailabilityObjectiveVerdict::is_met);
+Assessment SolutionWithInputs::assessment() const {
+  const auto form =
+      uses_exponential_distributions ? DistributionForm::memoryless : DistributionForm::as_written;
+  return assess_solution(topology, topology.system(form), exact);
 }
 
 std::string format_solution_json(const SolutionWithInputs& result) {
@@ -438,12 +394,7 @@ std::string format_solution_csv(const SolutionWithInputs& result, bool as_datafr
   }
   for (const ExactGroup& g : result.exact.groups)
     flatten_metrics(exact_group_json(g), g.name, "", metrics);
-  for (const AvailabilityObjectiveVerdict& verdict : check_objectives(result)) {
-    const double indicator = verdict.is_met ? 1.0 : 0.0;
-    metrics.push_back({verdict.service,
-                       "availability_objective_met_in_the_long_run",
-                       {indicator, indicator, indicator}});
-  }
+  append(metrics, verdict_rows(result.assessment()));
   std::vector<Row> rows;
   for (const NamedEstimate& metric : metrics) {
     rows.push_back(csv_row(metric, as_dataframe, "of"));

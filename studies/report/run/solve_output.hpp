@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "studies/assessment/assessment.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/text.hpp"
 #include "topologies/document/topology.hpp"
@@ -12,7 +13,7 @@ namespace nines::report {
 
 /// An exact solution with the inputs that produced it, for formatting.
 struct SolutionWithInputs {
-  const Topology& topology;
+  const LazilyCompiledTopology& topology;
   const ExactSolverOptions& request;
   const ExactSolution& exact;
   /// With `--phase-type`: the solution with twice as many phases, to estimate the approximation
@@ -20,10 +21,10 @@ struct SolutionWithInputs {
   const ExactSolution* with_doubled_phases = nullptr;
   bool uses_exponential_distributions = false;
   std::optional<std::string> stopped_by = {};  ///< "time" or "interrupt" if the result is partial
-};
 
-/// True unless the steady-state availability misses an objective.
-bool meets_availability_objectives(const SolutionWithInputs& result);
+  /// Returns the verdicts on the objectives and rules.
+  Assessment assessment() const;
+};
 
 std::string format_solution_text(const SolutionWithInputs& result, const AnsiStyle& style,
                                  double elapsed_s);

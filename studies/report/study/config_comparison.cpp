@@ -259,8 +259,12 @@ std::string same_topology_markdown(const DesignOrigins& origins) {
                        escape_markdown(same_topology_sentence(origins.front(), origin)),
                        config_difference_markdown(*origin.difference));
   }
-  for (const std::string& sentence : shortened_list(finding_sentences(origins), kMaxListedChanges))
-    out += fmt::format("**Needs a decision**: {}\n\n", escape_markdown(sentence));
+  for (const auto& [harm, label] : {std::pair(CheckFinding::Harm::destroys_data, "Destroys data"),
+                                    {CheckFinding::Harm::possible, "Needs a decision"}}) {
+    for (const std::string& text :
+         shortened_list(finding_sentences(origins, harm), kMaxListedChanges))
+      out += fmt::format("**{}**: {}\n\n", label, escape_markdown(text));
+  }
   out.pop_back();  // the last blank line
   return out;
 }
@@ -270,10 +274,11 @@ std::string with_way_to_accept(const CheckFinding& finding) {
                      markdown_command("--accept " + shell_quote(finding.name)));
 }
 
-std::vector<std::string> finding_sentences(const DesignOrigins& origins) {
+std::vector<std::string> finding_sentences(const DesignOrigins& origins, CheckFinding::Harm harm) {
   std::vector<std::string> sentences;
   for (const DesignOrigin& origin : origins) {
     for (const CheckFinding& finding : origin.findings) {
+      if (finding.harm != harm) continue;
       sentences.push_back(
           (origins.size() > 2 ? fmt::format("in {}, ", markdown_code_span(origin.name)) : "") +
           with_way_to_accept(finding));
@@ -351,7 +356,7 @@ void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
   auto origin = origins.begin();
   for (Json& design : designs.elements()) {
     if (design.contains("problem") || origin == origins.end()) continue;
-    const auto& [name, summary, difference, findings, accepted, costs] = *origin++;
+    const auto& [name, summary, difference, findings, accepted, omitted, costs] = *origin++;
     for (const CheckFinding& finding : findings) {
       if (!design.contains("findings")) design["findings"] = Json::array();
       design["findings"].push_back({{"name", finding.name}, {"text", finding.text}});

@@ -38,6 +38,7 @@ struct DesignOrigin {
   std::optional<ConfigDifference> difference = {};  ///< nullopt for the baseline
   std::vector<CheckFinding> findings = {};          ///< without the accepted ones
   std::vector<std::string> accepted_findings = {};
+  std::vector<CheckFinding> omitted_keys = {};  ///< they fail the check if a figure improves
   /// The names of regressions that vanish if the baseline has the design's new volumes too.
   std::vector<std::string> costs_of_new_volumes = {};
 };
@@ -54,8 +55,8 @@ std::string same_topology_text(const DesignOrigins& origins);
 std::string same_topology_markdown(const DesignOrigins& origins);
 
 std::string with_way_to_accept(const CheckFinding& finding);
-/// Returns a sentence for each finding, with the way to accept it.
-std::vector<std::string> finding_sentences(const DesignOrigins& origins);
+/// Returns a sentence for each finding of this harm, with the way to accept it.
+std::vector<std::string> finding_sentences(const DesignOrigins& origins, CheckFinding::Harm harm);
 
 /// Returns "Because of: …" on one line, or "" if no simulated setting differs.
 std::string because_of_sentence(const ConfigDifference& difference);

@@ -5,16 +5,14 @@
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
 
-Json strict_verdict_schema() { return {{"enum", {"met", "missed", "not_shown"}}}; }
-
 Json with_verdict_schemas(Json design) {
-  design["strict_verdicts"] =
-      with_description(map_schema_of(strict_verdict_schema()), "By objective, as in `nines run`");
-  return with_design_incident_schemas(with_assumption_schemas(std::move(design)));
+  return with_design_incident_schemas(
+      with_assumption_schemas(with_verdicts_schema(std::move(design))));
 }
 
 /// Adds the "estimates" and "differences" lists to the schema properties of a design.
@@ -160,13 +158,14 @@ static Json forecast_year_schema(const Json& estimate) {
 }
 
 std::string plan_output_schema() {
+  const Json verdict = with_verdict_schema(Json::object()).at("verdict");
   const Json estimate = nullable(object_schema_of(schema_properties_of_row(to_row(Estimate{}))));
   const Json objective =
       object_schema_of({{"measure", kStringType}}, {{"at_least", kNumberType},
                                                     {"at_most", kNumberType},
                                                     {"mean", estimate},
                                                     {"met_in_years", estimate},
-                                                    {"met_in_lifetimes", estimate},
+                                                    {"verdict", verdict},
                                                     {"window_s", kNumberType},
                                                     {"met_in_windows", estimate},
                                                     {"required_share", kNumberType}});
@@ -176,7 +175,7 @@ std::string plan_output_schema() {
   const Json design = object_schema_of(
       {{"design", kUnsignedType},
        {"label", kStringType},
-       {"verdict", {{"enum", {"open", "meets", "misses", "costs_more"}}}},
+       {"verdict", with_description(verdict, "On all objectives and rules")},
        {"runs", kUnsignedType},
        {"on_front", kBooleanType}},
       {{"problem", kStringType},
@@ -184,7 +183,6 @@ std::string plan_output_schema() {
        {"cost_per_year", estimate},
        {"unavailability", estimate},
        {"misses", kStringType},
-       {"strict_verdict", with_description(strict_verdict_schema(), "On all objectives")},
        {"rare_causes_may_be_missing", kBooleanType},
        {"costs_more_by_per_year", kNumberType},
        {"availability_met_in_runs", kNumberType},
@@ -208,14 +206,10 @@ std::string plan_output_schema() {
       {"objectives", array_schema_of(bound_schema())},
       {"lifetime_s", with_description(kNumberType, "Equipment lifetime in seconds")},
       {"currency", kStringType},
-      {"strict_verdict",
-       with_description({{"enum", Json::array({"met", "not_shown"})}},
-                        "Whether the chosen design is shown to meet the objectives")},
+      {"closest",
+       with_description(chosen, "If none is chosen: the design to which the verdicts apply")},
       {"chosen_with_typical_values",
        with_description(chosen, "Design chosen with typical values in place of ideal defaults")},
-      {"chosen_for_every_event", with_description(chosen,
-                                                  "If the chosen design misses an RTO or RPO on "
-                                                  "some event: the cheapest design that does not")},
       {"spofs", with_description(array_schema_of(kStringType),
                                  "Single points of failure of the chosen design")},
       {"order", order_schema()},
@@ -226,8 +220,7 @@ std::string plan_output_schema() {
                                   "chosen when one input is changed")}};
   return schema_document_text(
       "result of nines plan",
-      command_output_schema("plan", required,
-                            with_design_incident_schemas(with_assumption_schemas(optional))));
+      command_output_schema("plan", required, with_verdict_schemas(optional)));
 }
 
 std::string trace_output_schema() {

@@ -5,6 +5,7 @@
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -62,8 +63,11 @@ std::vector<ComparedSubject> permanent_losses_and_objectives(const Comparison& c
     for (const ObjectiveEstimate& o : first_n(objectives, kMaxComparedSubjects)) {
       const bool names_service = !o.subject.empty() && o.kind != ObjectiveKind::experiments;
       add(objective_label(i18n, o) + (names_service ? " of " + o.subject : ""), design,
-          short_verdict_text(i18n, o));
+          verdict_text(i18n, design.estimates, o));
     }
+    for (const RuleVerdict& rule : design.estimates.rules)
+      add(i18n(rule.name), design,
+          rule.is_met ? i18n("met") : i18n("MISSED: {}", i18n(rule.finding)));
   }
   return subjects;
 }

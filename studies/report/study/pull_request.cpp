@@ -13,6 +13,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -97,25 +98,69 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
   return out + "\n";
 }
 
-/// Only objectives about the rare day count. The others follow from the yearly figures.
-std::vector<CheckFinding> find_newly_missed_objectives(const ComparedDesign& baseline,
-                                                       const ComparedDesign& design) {
-  const auto is_missed = [](const ObjectiveEstimate& o) {
-    return o.kind == ObjectiveKind::durability ? is_failing_status(objective_status(o))
-                                               : o.must_cover_events && is_missed_on_some_event(o);
-  };
+/// Returns the objectives and rules with a worse verdict than in the baseline. Those that more runs
+/// might show to be met are `undecided`.
+std::vector<CheckFinding> find_worse_verdicts(const ComparedDesign& baseline,
+                                              const ComparedDesign& design,
+                                              RegressionVerdict kind) {
+  const std::vector<NamedVerdict> before = verdicts_of(baseline.estimates);
   const Localiser english(Language::english);
   std::vector<CheckFinding> found;
-  for (const ObjectiveEstimate& o : design.estimates.objectives) {
-    const auto was_missed = [&](const ObjectiveEstimate& before) {
-      return before.kind == o.kind && before.subject == o.subject && is_missed(before);
-    };
-    if (!is_missed(o) || std::ranges::any_of(baseline.estimates.objectives, was_missed)) continue;
-    found.push_back({"objective:" + key_with_subject(o),
-                     fmt::format("in {}, {} is {}", markdown_code_span(design.name),
-                                 objective_label(english, o),
-                                 escape_markdown(short_verdict_text(english, o)))});
+  const auto add = [&](const NamedVerdict& now, const std::string& label, const std::string& text) {
+    const auto old = std::ranges::find(before, now.key, &NamedVerdict::key);
+    const bool is_undecided = now.reason <= VerdictReason::too_few_runs;
+    if (now.verdict() <= (old == before.end() ? Verdict::met : old->verdict()) ||
+        is_undecided != (kind == RegressionVerdict::undecided))
+      return;
+    found.push_back(
+        {"objective:" + now.key, fmt::format("in {}, {} is {}", markdown_code_span(design.name),
+                                             label, markdown_code_span(text))});
+  };
+  for (const ObjectiveEstimate* const o : unmet_objectives(design.estimates))
+    add({key_with_subject(*o), judge(*o)}, objective_label(english, *o),
+        verdict_text(english, design.estimates, *o));
+  for (const RuleVerdict& rule : design.estimates.rules)
+    add({key_of(rule.rule), rule.reason()}, english(rule.name),
+        english("MISSED: {}", english(rule.finding)));
+  return found;
+}
+
+/// Returns the changes that look better than they are, because they leave a key to an ideal
+/// default.
+std::vector<CheckFinding> find_gains_from_omitted_keys(const ComparedDesign& baseline,
+                                                       const ComparedDesign& design,
+                                                       const DesignOrigin& origin,
+                                                       double tolerance) {
+  std::vector<CheckFinding> found;
+  bool has_gain = total_lost_writes(baseline.estimates) && !total_lost_writes(design.estimates);
+  for (const IncidentChanges& changes : design.incident_changes) {
+    const auto& losses = changes.permanent_losses;
+    has_gain |= losses && losses->second.value < losses->first.low;
   }
+  const std::vector<NamedVerdict> verdicts = verdicts_of(design.estimates);
+  for (const NamedVerdict& old : verdicts_of(baseline.estimates)) {
+    // The verdicts of single services come and go with the number of services.
+    if (old.verdict() == Verdict::met || old.key.find(':') != std::string::npos ||
+        std::ranges::count(verdicts, old.key, &NamedVerdict::key) > 0)
+      continue;
+    found.push_back(
+        {"objective:" + old.key, fmt::format("{} drops the objective `{}`, which was not met",
+                                             markdown_code_span(design.name), old.key)});
+  }
+  for (const DesignDifference& d : design.differences) {
+    has_gain |=
+        d.measure != ComparedMeasure::cost_per_year && d.is_significant() && d.difference.value < 0;
+    if (judge_regression(d, tolerance) == RegressionVerdict::worse ||
+        !is_worse_with_typical_values(baseline, design, d, tolerance))
+      continue;
+    found.push_back(
+        {regression_name(d),
+         fmt::format(
+             "with typical values, {} is worse in {}: {}", markdown_code_span(design.name),
+             measure_label_markdown(d, design.estimates.rate_basis),
+             escape_markdown(assumed_text(Localiser(Language::english), design.estimates)))});
+  }
+  if (has_gain) append(found, origin.omitted_keys);
   return found;
 }
 
@@ -151,26 +196,20 @@ std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
                      fmt::format("in {}, {} loses its data for good {}", name,
                                  markdown_code_span(changes.service), when)});
   }
-  if (tolerance < kNever) append(found, find_newly_missed_objectives(baseline, design));
+  if (tolerance == kNever) return found;
+  append(found, find_worse_verdicts(baseline, design, RegressionVerdict::worse));
+  append(found, find_gains_from_omitted_keys(baseline, design, origin, tolerance));
   return found;
 }
 
 std::vector<CheckFinding> find_undecided_regressions(const ComparedDesign& baseline,
                                                      const ComparedDesign& design,
                                                      double tolerance) {
-  std::vector<CheckFinding> found;
+  std::vector<CheckFinding> found =
+      find_worse_verdicts(baseline, design, RegressionVerdict::undecided);
   const RateReportingPeriod& basis = design.estimates.rate_basis;
   for (const DesignDifference& d : design.differences) {
-    const RegressionVerdict verdict = judge_regression(d, tolerance);
-    if (verdict != RegressionVerdict::worse &&
-        is_worse_with_typical_values(baseline, design, d, tolerance)) {
-      found.push_back(
-          {regression_name(d),
-           fmt::format(
-               "not shown that {} is no worse in {}: {}", markdown_code_span(design.name),
-               measure_label_markdown(d, basis),
-               escape_markdown(assumed_text(Localiser(Language::english), design.estimates)))});
-    } else if (verdict == RegressionVerdict::undecided) {
+    if (judge_regression(d, tolerance) == RegressionVerdict::undecided) {
       found.push_back(
           {regression_name(d),
            fmt::format("{} may be worse in {}: {}; undecided after {}, with a difference of {}",
@@ -188,7 +227,7 @@ std::vector<CheckFinding> find_undecided_regressions(const ComparedDesign& basel
 CheckOutcome judge_comparison(const Comparison& comparison,
                               const std::vector<SkippedInvalidDesign>& skipped,
                               const DesignOrigins& origins, double tolerance) {
-  CheckOutcome outcome;
+  CheckOutcome outcome{finding_sentences(origins, CheckFinding::Harm::destroys_data), {}, {}};
   const auto add = [&](std::vector<CheckFinding> findings, const DesignOrigin& origin,
                        std::vector<std::string>& sentences) {
     for (CheckFinding& finding : findings) {
@@ -241,7 +280,7 @@ std::string comparison_markdown(const Comparison& comparison,
   for (const CheckFinding& finding : first_n(accepted, kMaxCommentRows))
     out += fmt::format("**Accepted**: {}.\n\n", finding.text);
   std::vector<std::string> sentences = regressions.empty() ? doubts : regressions;
-  for (const std::string& finding : finding_sentences(origins))
+  for (const std::string& finding : finding_sentences(origins, CheckFinding::Harm::possible))
     sentences.push_back(escape_markdown(finding));
   const bool has_floor =
       std::ranges::any_of(comparison.designs.back().differences, [](const auto& d) {

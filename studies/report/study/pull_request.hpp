@@ -11,8 +11,9 @@ namespace nines::report {
 
 /// The result of `--check`, as sentences that name the way to accept each.
 struct CheckOutcome {
-  /// An invalid design, a service of the baseline that another design lacks, a part that an import
-  /// has dropped, or a measure that exceeds the baseline's by more than the tolerance.
+  /// Destroyed data, an invalid design, a service of the baseline that another design lacks, a part
+  /// that an import has dropped, or a measure that exceeds the baseline's by more than the
+  /// tolerance.
   std::vector<std::string> regressions;
   /// Only `--strict` rejects these: measures whose interval includes the margin, or that exceed it
   /// with typical values in place of ideal defaults. Empty if there are regressions.

@@ -10,6 +10,7 @@
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 #include "studies/version/version.hpp"
 
 namespace nines::report {
@@ -54,20 +55,20 @@ AssumptionList unchecked_in_any_design(const StudyEstimates& estimates) {
   return all;
 }
 
-SummaryLines incident_caveats(const StudyEstimates& estimates) {
-  const Localiser english(Language::english);
+/// Counts the designs with this verdict, and gives the reason of the first.
+SummaryLines verdict_caveats(const StudyEstimates& estimates, Verdict verdict) {
   std::size_t count = 0;
   std::string example;
   for (const EstimatedDesign& design : estimates.designs) {
-    const ObjectiveEstimate* const missed = find_objective_missed_on_some_event(design.estimates);
-    if (missed == nullptr || ++count > 1) continue;
-    example = fmt::format("design {}: {} {}", design.index + 1, objective_label(english, *missed),
-                          event_verdict_text(english, *missed->event_verdict));
+    if (verdict_of(design.estimates) != verdict || ++count > 1) continue;
+    const SummaryLines lines = unmet_lines(Localiser(Language::english), design.estimates);
+    const SummaryLine& line = *std::ranges::find(lines, tone_of(verdict), &SummaryLine::tone);
+    example = fmt::format("design {}: {} {}", design.index + 1, line.label, line.text);
   }
   if (count == 0) return {};
-  return {{"Incidents",
+  return {{"Objectives",
            count > 1 ? fmt::format("in {} designs, such as {}", count, example) : example,
-           SummaryTone::bad}};
+           tone_of(verdict)}};
 }
 
 }  // namespace
@@ -114,17 +115,8 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
   }
   if (const std::string text = checked_assumptions_text(estimates); !text.empty())
     lines.push_back({"Assumed", text, SummaryTone::warning});
-  append(lines, incident_caveats(estimates));
-  const auto not_shown = std::ranges::count_if(designs, [](const EstimatedDesign& design) {
-    return find_objective_not_shown(design.estimates) != nullptr;
-  });
-  if (not_shown > 0) {
-    lines.push_back(
-        {"NOT SHOWN",
-         fmt::format("an objective rests on an assumption or on too few runs in {} of {}",
-                     not_shown, total),
-         SummaryTone::bad});
-  }
+  for (const Verdict verdict : {Verdict::missed, Verdict::not_shown})
+    append(lines, verdict_caveats(estimates, verdict));
   return lines;
 }
 

@@ -19,6 +19,7 @@
 #include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_output.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -44,11 +45,6 @@ std::vector<std::pair<NamedEstimate, const DesignDifference*>> differences_as_na
 
 Json variance_reduction_json(const DesignDifference& d) {
   return d.variance_reduction.value_or(std::nan(""));
-}
-
-void add_strict_verdicts_json(Json& design_json, const Estimates& estimates) {
-  for (const ObjectiveEstimate& o : estimates.objectives)
-    design_json["strict_verdicts"][key_with_subject(o)] = strict_verdict_name(o);
 }
 
 /// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
@@ -222,7 +218,8 @@ std::string variance_reduction_text(const std::vector<const DesignDifference*>& 
 }
 
 Json comparison_json_header(const Campaign& campaign, std::uint64_t runs) {
-  Json json = {{"schema_version", 1}, {"command", "compare"}, {"version", version()}};
+  Json json = {
+      {"schema_version", kJsonSchemaVersion}, {"command", "compare"}, {"version", version()}};
   json["seed"] = campaign.seed;
   json["horizon_s"] = campaign.horizon_s;
   json["confidence"] = campaign.confidence;
@@ -349,7 +346,7 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
     add_estimate_lists(entry, rows_to_export(study, design), design.estimates,
                        design.differences_from_reference, &study);
     if (design.has_figures()) add_assumptions_json(entry, design.estimates);
-    add_strict_verdicts_json(entry, design.estimates);
+    add_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   return json.dump(2) + "\n";
@@ -647,7 +644,7 @@ std::string comparison_json(const Comparison& comparison,
     add_estimate_lists(entry, flatten_estimates(design.estimates), design.estimates,
                        design.differences, nullptr);
     add_assumptions_json(entry, design.estimates);
-    add_strict_verdicts_json(entry, design.estimates);
+    add_verdicts_json(entry, design.estimates);
     json["designs"].push_back(std::move(entry));
   }
   add_skipped();

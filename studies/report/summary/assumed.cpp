@@ -7,7 +7,6 @@
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/findings.hpp"
-#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -49,12 +48,6 @@ std::string claim_text(const Localiser& i18n, const AssumptionList& assumptions,
                 i18n.join_names(subjects_of(same), max_names));
   };
   return join(grouped_by(assumptions, claim_of), i18n.in_context("claims")(", and "), text_of);
-}
-
-std::string key_within_entry(const OmittedKey& key) {
-  const bool is_short_form = key.path.size() > 4 && key.path[3] == kShortFailureModeName &&
-                             find_parameter(short_failure_schema(), key.path[4]) != nullptr;
-  return join(std::span(key.path).subspan(is_short_form ? 4 : 2), ".");
 }
 
 AssumptionList all_assumptions(const Assessment& estimates) {
@@ -142,6 +135,12 @@ std::string unchecked_claims_text(const Localiser& i18n, const AssumptionList& a
   return i18n("{}. The effect of this is not checked", claims_text(i18n, assumptions));
 }
 
+std::string key_within_entry(const OmittedKey& key) {
+  const bool is_short_form = key.path.size() > 4 && key.path[3] == kShortFailureModeName &&
+                             find_parameter(short_failure_schema(), key.path[4]) != nullptr;
+  return join(std::span(key.path).subspan(is_short_form ? 4 : 2), ".");
+}
+
 std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
                              const SourceText* source) {
   const auto entry_of = [](const Assumption& a) { return a.keys.front().path[1]; };
@@ -172,63 +171,41 @@ std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assump
                           : i18n("Set {}", listed);
 }
 
-AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective,
-                                  double required_share) {
-  if (rests_on_assumed_outage_length(objective)) return assumed_outage_lengths(estimates);
+AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective) {
+  const VerdictReason reason = judge(objective);
+  if (reason == VerdictReason::unknown_outage_length) return assumed_outage_lengths(estimates);
   AssumptionList behind;
-  if (objective.has_too_few_runs || is_shown(objective, required_share)) return behind;
-  if (is_open_on_covered_events(objective) &&
-      !(objective.event_verdict && objective.event_verdict->needs_typical_values))
-    return behind;
-  const bool is_measured = is_missed_with_typical_values(objective, required_share);
-  if (!is_measured && !objective.has_unsimulated_violations)
-    return assumptions_with_typical_values(estimates);
   for (const CheckedAssumption& a : estimates.assumption_effects.assumptions) {
     const bool hides_growth = objective.is_about_data() ? a.hides_losses : a.hides_outages;
-    if (is_measured ? hides_growth : hides_violations_of(a, objective)) behind.push_back(&a);
+    if (reason == VerdictReason::typical_values ? hides_growth
+        : reason == VerdictReason::not_simulated
+            ? hides_violations_of(a, objective)
+            : reason == VerdictReason::unchecked_defaults && a.needs_check_for(objective))
+      behind.push_back(&a);
   }
+  // The trials of single events can miss it where the runs showed no growth.
+  if (behind.empty() &&
+      (reason == VerdictReason::typical_values || reason == VerdictReason::unchecked_defaults))
+    return assumptions_with_typical_values(estimates);
   return behind;
 }
 
-std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
-                             const ObjectiveEstimate& objective, double required_share) {
-  if (rests_on_assumed_outage_length(objective))
-    return i18n("an availability does not say how long an outage lasts");
-  if (objective.has_too_few_runs) return i18n("too few runs were simulated");
-  if (is_open_on_covered_events(objective)) {
-    const std::optional<EventVerdict>& events = objective.event_verdict;
-    if (!events || !events->worst) return i18n("too few single events were simulated");
-    const std::string event = incident_label(i18n, *events->worst);
-    return events->needs_typical_values ? i18n("with typical values, {} misses it", event)
-                                        : i18n("{} misses it in about one case of ten", event);
-  }
-  if (objective.has_unchecked_assumptions && !objective.has_unsimulated_violations &&
-      !is_missed_with_typical_values(objective, required_share))
-    return i18n("the assumptions are not checked");
-  const std::string claims =
-      claims_text(i18n, assumptions_behind(estimates, objective, required_share));
-  return is_missed_with_typical_values(objective, required_share)
-             ? i18n("met only if {}", claims)
-             : i18n("no run can miss it if {}", claims);
-}
-
-AssumptionList notable_assumptions(const Assessment& estimates, double required_share) {
+AssumptionList notable_assumptions(const Assessment& estimates) {
   AssumptionList notable = quoted_assumptions(estimates.assumption_effects);
   if (estimates.assumption_effects.are_unchecked())
     append(notable, assumptions_with_typical_values(estimates));
   append(notable, assumed_outage_lengths(estimates));
   std::set<const Assumption*> listed(notable.begin(), notable.end());
   for (const ObjectiveEstimate& objective : estimates.objectives) {
-    for (const Assumption* const a : assumptions_behind(estimates, objective, required_share)) {
+    for (const Assumption* const a : assumptions_behind(estimates, objective)) {
       if (listed.insert(a).second) notable.push_back(a);
     }
   }
   return notable;
 }
 
-std::string assumed_text(const Localiser& i18n, const Assessment& estimates,
-                         double required_share) {
-  const AssumptionList notable = notable_assumptions(estimates, required_share);
+std::string assumed_text(const Localiser& i18n, const Assessment& estimates) {
+  const AssumptionList notable = notable_assumptions(estimates);
   if (notable.empty()) return {};
   const AssumptionEffects& effects = estimates.assumption_effects;
   if (effects.are_unchecked()) return unchecked_claims_text(i18n, notable);
@@ -298,11 +275,11 @@ Json assumptions_json(const AssumptionList& all, const AssumptionList& notable) 
   return list;
 }
 
-void add_assumptions_json(Json& json, const Assessment& estimates, double required_share) {
+void add_assumptions_json(Json& json, const Assessment& estimates) {
   const bool are_unchecked = estimates.assumption_effects.are_unchecked();
-  json["assumptions"] = assumptions_json(
-      all_assumptions(estimates),
-      are_unchecked ? AssumptionList() : notable_assumptions(estimates, required_share));
+  json["assumptions"] =
+      assumptions_json(all_assumptions(estimates),
+                       are_unchecked ? AssumptionList() : notable_assumptions(estimates));
   if (are_unchecked) json["assumptions_not_checked"] = true;
   for (const TypicalServiceFigures& s : estimates.assumption_effects.services) {
     json["with_typical_values"][s.service] = {

@@ -13,22 +13,18 @@ using AssumptionList = std::vector<const Assumption*>;
 std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions);
 /// Adds to those claims that their effect is not known.
 std::string unchecked_claims_text(const Localiser& i18n, const AssumptionList& assumptions);
+/// Returns "replication.lag".
+std::string key_within_entry(const OmittedKey& key);
 /// Says where to state the values: "Set `detection` and `failover` on db (line 14)".
 std::string keys_to_set_text(const Localiser& i18n, const AssumptionList& assumptions,
                              const SourceText* source);
 
 /// Returns the assumptions on which an objective that is not shown rests.
-AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective,
-                                  double required_share);
-/// Returns "met only if db fails over in no time", for an objective that is not shown.
-std::string not_shown_reason(const Localiser& i18n, const Assessment& estimates,
-                             const ObjectiveEstimate& objective, double required_share);
+AssumptionList assumptions_behind(const Assessment& estimates, const ObjectiveEstimate& objective);
 /// Returns the assumptions that change a figure or a verdict, or that may and are unchecked.
-AssumptionList notable_assumptions(const Assessment& estimates,
-                                   double required_share = kDefaultRequiredShareOfRuns);
+AssumptionList notable_assumptions(const Assessment& estimates);
 /// Names those assumptions and what the typical values do to the figures; "" if there are none.
-std::string assumed_text(const Localiser& i18n, const Assessment& estimates,
-                         double required_share = kDefaultRequiredShareOfRuns);
+std::string assumed_text(const Localiser& i18n, const Assessment& estimates);
 /// Returns short names for the major harms that have no typical value.
 std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessment& estimates);
 
@@ -37,8 +33,7 @@ std::vector<std::string> assumption_details(const Assessment& estimates);
 
 Json assumptions_json(const AssumptionList& all, const AssumptionList& notable);
 /// Adds "assumptions" and either "with_typical_values" or "assumptions_not_checked".
-void add_assumptions_json(Json& json, const Assessment& estimates,
-                          double required_share = kDefaultRequiredShareOfRuns);
+void add_assumptions_json(Json& json, const Assessment& estimates);
 /// Returns `properties` with the schemas of those keys.
 Json with_assumption_schemas(Json properties);
 

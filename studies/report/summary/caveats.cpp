@@ -290,10 +290,10 @@ std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& 
 SummaryLines assumed_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const Assessment& estimates = context.report.estimates;
-  const AssumptionList notable = notable_assumptions(estimates, context.required_share());
+  const AssumptionList notable = notable_assumptions(estimates);
   if (notable.empty()) return {};
   SummaryLines lines{{.label = i18n("Assumed"),
-                      .text = assumed_text(i18n, estimates, context.required_share()),
+                      .text = assumed_text(i18n, estimates),
                       .tone = SummaryTone::warning,
                       .is_downtime_caveat = true}};
   Remedy remedy{Remedy::Kind::enter_typical_values};

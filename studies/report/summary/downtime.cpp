@@ -315,10 +315,9 @@ SummaryLine unlisted_services_line(const SummaryContext& context, std::size_t li
   const std::string count = format_integer(unlisted.size());
   if (missing.empty())
     return {"…", i18n("services that are at least as available, not shown: {}", count)};
-  return {
-      "…",
-      i18n("services not shown: {}; an objective is MISSED by {}", count, i18n.join_names(missing)),
-      SummaryTone::bad};
+  return {"…",
+          i18n("other services: {}; an objective is MISSED by {}", count, i18n.join_names(missing)),
+          SummaryTone::bad};
 }
 
 SummaryLines recovery_fill_and_cost_lines(const SummaryContext& context) {

@@ -125,9 +125,6 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
   ServiceHeadline headline;
   headline.causes = leading_causes(context, s);
   headline.sentence = headline_sentence(context, s, headline.causes);
-  for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole))
-    headline.verdicts.push_back(objective_verdict(context, *objective));
-  sort_stably(headline.verdicts, std::greater<>(), &ObjectiveVerdict::tone);
   if (!headline.causes.empty()) {
     headline.main_cause_remedy =
         find_main_cause_remedy(context, s, whole, headline.causes[0].label);

@@ -16,13 +16,11 @@ struct LabelledDowntimeCause {
 struct ObjectiveVerdict {
   std::string objective_text;  ///< such as "RTO 1 h"
   std::string outcome_text;    ///< such as "met in 91 % of years"
-  SummaryTone tone = SummaryTone::plain;
-  bool is_shown = true;  ///< false: neither met nor missed
+  Verdict verdict = Verdict::not_shown;
 };
 
 struct ServiceHeadline {
   std::string sentence;  ///< such as "The shop service is down 1.7 h a year. …"
-  std::vector<ObjectiveVerdict> verdicts;
   std::vector<LabelledDowntimeCause> causes;  ///< largest share first
   /// Adds redundancy against the largest cause; nullopt if that would not help.
   std::optional<Remedy> main_cause_remedy = {};

@@ -41,8 +41,10 @@ Json incident_json(const Incident& row) {
                  {"data_losses", row.data_losses_per_year},
                  {"permanent_losses", row.permanent_losses_per_year}}},
                {"miss_shares", misses},
-               {"repair_distribution_decides", row.is_decided_by_repair_distribution},
+               {"repair_distribution_decides", row.is_decided_by_repair_distribution()},
                {"covered", row.is_covered}};
+  for (const auto& [objective, with_means] : row.misses_with_mean_repairs)
+    json["miss_shares_with_mean_repairs"][key_of(objective)] = estimate_json(with_means.share);
   if (row.guests_down > 0) json["guests_down"] = row.guests_down;
   return json;
 }
@@ -94,33 +96,16 @@ void add_incident_schemas(Json& service_properties) {
                          "A constant repair time would change the verdict on the RTO")},
        {"covered",
         with_description(kBooleanType, "False if `covers` exempts it from the RTO and RPO")}},
-      {{"guests_down",
+      {{"miss_shares_with_mean_repairs",
+        with_description(map_schema_of(estimate),
+                         "The same while each exponential repair takes its mean")},
+       {"guests_down",
         with_description(kNumberType,
                          "Of a fleet: guests that an outage takes down, on average")}});
   service_properties["incidents"] =
       with_description(array_schema_of(incident), "The kinds of event that do harm, worst first");
   service_properties["other_incidents"] =
       with_description(yearly, "What no listed incident explains");
-}
-
-Json event_verdict_json(const ObjectiveEstimate& objective, double required_share) {
-  EventVerdict verdict = *objective.event_verdict;
-  if (!is_shown(objective, required_share))
-    verdict.status = std::max(verdict.status, EventVerdict::Status::not_shown);
-  constexpr std::array kStatuses{"met", "not_shown", "missed"};
-  Json json = {{"verdict", kStatuses.at(static_cast<std::size_t>(verdict.status))}};
-  if (verdict.worst) json["worst"] = incident_label(Localiser(Language::english), *verdict.worst);
-  return json;
-}
-
-Json event_verdict_schema() {
-  return with_description(
-      object_schema_of(
-          {{"verdict",
-            with_description({{"enum", {"met", "missed", "not_shown"}}},
-                             "missed: over a tenth of some event's occurrences miss it")}},
-          {{"worst", with_description(kStringType, "Label of the worst such incident")}}),
-      "Verdict on an RTO or RPO for each single event, however rare");
 }
 
 void add_design_incidents_json(Json& design_json, const Assessment& estimates) {
@@ -131,19 +116,11 @@ void add_design_incidents_json(Json& design_json, const Assessment& estimates) {
     Json& rows = design_json["incidents"][service.name] = Json::array();
     for (const Incident& row : service.incidents->rows) rows.push_back(incident_json(row));
   }
-  for (const ObjectiveEstimate& o : estimates.objectives) {
-    if (o.event_verdict) {
-      design_json["single_events"][key_with_subject(o)] =
-          event_verdict_json(o, kDefaultRequiredShareOfRuns);
-    }
-  }
 }
 
 Json with_design_incident_schemas(Json design_properties) {
   design_properties["incidents"] = with_description(
       map_schema_of(array_schema_of({{"type", "object"}})), "By service, as in `nines run`");
-  design_properties["single_events"] =
-      with_description(map_schema_of(event_verdict_schema()), "By RTO and RPO, as in `nines run`");
   design_properties["fill"] = fill_schema();
   design_properties["rules"] = rules_schema();
   return design_properties;

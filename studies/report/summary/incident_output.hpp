@@ -11,9 +11,6 @@ namespace nines::report {
 void add_incidents_json(Json& service_json, const ServiceEstimates& service);
 void add_incident_schemas(Json& service_properties);
 
-Json event_verdict_json(const ObjectiveEstimate& objective, double required_share);
-Json event_verdict_schema();
-
 /// Adds "incidents" by service and "single_events" by objective to one of several designs, if its
 /// events were tried.
 void add_design_incidents_json(Json& design_json, const Assessment& estimates);

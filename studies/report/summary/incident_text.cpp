@@ -89,8 +89,8 @@ std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
 }
 
 bool misses_some_objective(const Incident& row) {
-  return row.is_covered && std::ranges::any_of(row.miss_shares, [](const auto& share) {
-           return share.second.low > kToleratedMissShare;
+  return row.is_covered && std::ranges::any_of(row.miss_shares, [&](const auto& share) {
+           return row.misses_of(share.first).verdict() == Verdict::missed;
          });
 }
 
@@ -152,16 +152,20 @@ std::vector<SharedIncident> incidents_of_services(const Localiser& i18n, const E
 std::string event_harm_text(const Localiser& i18n, const EventVerdict& verdict) {
   const Incident& row = *verdict.worst;
   const bool is_rpo = verdict.objective.is_rpo();
-  if (is_rpo && row.loses_data_for_good()) return i18n("all data lost for good");
+  const EventMisses misses = row.misses_of(verdict.objective.kind);
+  if (row.permanent_share > 0.5 * misses.share.value) return i18n("all data lost for good");
   if (verdict.objective.kind == ObjectiveKind::rpo_writes && verdict.objective.target > 0) {
     return i18n("loses {} writes on average",
                 format_two_significant_digits(row.lost_writes_per_year / row.per_year.value));
   }
   const TypicalAndBad& time_s = is_rpo ? row.recovery_point_s : row.outage_s;
-  if (row.miss_shares.at(verdict.objective.kind).value > 0.5) {
+  if (misses.share.value > 0.5) {
     const std::string typical = incident_time_text(i18n, time_s.typical);
     return is_rpo ? i18n("loses the last {}", typical) : i18n("down for {}", typical);
   }
+  if (misses.mean_s > 0)
+    return i18n(is_rpo ? "those lose the last {} on average" : "those last {} on average",
+                incident_time_text(i18n, misses.mean_s));
   const std::string bad = incident_time_text(i18n, time_s.bad);
   return is_rpo ? i18n("1 in 10 loses {} or more", bad) : i18n("1 in 10 lasts {} or more", bad);
 }
@@ -245,36 +249,24 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
 }
 
 std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdict) {
-  if (verdict.status == EventVerdict::Status::met) return i18n("met on each single event");
-  if (!verdict.worst) return i18n("NOT SHOWN for single events: too few were simulated");
-  const Estimate& share = verdict.worst->miss_shares.at(verdict.objective.kind);
+  const EventMisses misses = verdict.worst->misses_of(verdict.objective.kind);
+  const Estimate& share = misses.share;
   const std::string event = incident_label(i18n, *verdict.worst);
   std::string text;
-  if (verdict.status == EventVerdict::Status::missed) {
+  if (verdict.status == Verdict::missed) {
     text = i18n("MISSED on {} ({} of cases): {}", event, i18n.rounded_percent(share.value),
                 event_harm_text(i18n, verdict));
-  } else if (verdict.needs_typical_values) {
-    return i18n("NOT SHOWN on {}: with typical values, {}", event, event_harm_text(i18n, verdict));
   } else {
-    text = i18n("NOT SHOWN on {}: {} to {} of cases miss it, and 10 % may", event,
-                i18n.rounded_percent(share.low), i18n.rounded_percent(share.high));
+    const auto percent = [](double part) { return format_decimal(100.0 * part, 2) + " %"; };
+    text =
+        i18n("NOT SHOWN on {}: {} to {} of cases miss it; the limit is {}", event,
+             percent(share.low), percent(share.high), i18n.exact_percent(misses.tolerated_share));
   }
-  if (!verdict.objective.is_rpo() && verdict.worst->is_decided_by_repair_distribution)
+  if (!verdict.objective.is_rpo() && verdict.worst->is_decided_by_repair_distribution())
     text += i18n("; the exponential repair time decides this");
   if (verdict.other_miss_count > 0)
-    text += i18n("; also missed on {} more", verdict.other_miss_count);
+    text += i18n("; other events that miss it: {}", verdict.other_miss_count);
   return text;
-}
-
-std::string short_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective) {
-  const ObjectiveStatus status = objective_status(objective);
-  if (is_missed_on_some_event(objective)) return event_verdict_text(i18n, *objective.event_verdict);
-  if (rests_on_assumed_outage_length(objective)) return i18n("NOT SHOWN");
-  if (is_failing_status(status)) return i18n("MISSED");
-  if (objective.event_verdict && objective.event_verdict->status != EventVerdict::Status::met)
-    return event_verdict_text(i18n, *objective.event_verdict);
-  if (!is_shown(objective)) return i18n("NOT SHOWN");
-  return status == ObjectiveStatus::met ? i18n("met") : i18n("MISSED on average");
 }
 
 std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service,

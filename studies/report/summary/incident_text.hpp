@@ -33,10 +33,8 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
                                                std::size_t max_count,
                                                const std::string& service = {});
 
-/// Returns "MISSED on site fire (100 % of cases): down for 4 d".
+/// Returns "MISSED on site fire (100 % of cases): down for 4 d". Needs `verdict.worst`.
 std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdict);
-/// Returns the worst event if there is one, or else "met", "MISSED" or "NOT SHOWN".
-std::string short_verdict_text(const Localiser& i18n, const ObjectiveEstimate& objective);
 
 /// Returns "once in 43 years, 1.6 nines of durability; 86 % from home ransomware".
 /// `service` must already be scaled to `basis`.

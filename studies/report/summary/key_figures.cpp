@@ -184,13 +184,11 @@ std::optional<ObjectiveVerdict> error_budget_verdict(const SummaryContext& conte
   std::string size = i18n.rough_duration(*objective.error_budget->allowed_downtime_s);
   if (objective.window_s) size = i18n("{} per {}", size, i18n.duration(*objective.window_s));
   if (objective.service_hours) size = i18n("{} in service hours", size);
-  const double used = objective.error_budget->share_used.value;
-  const bool is_known = used > 1.0 || is_shown(objective, context.required_share());
-  const SummaryTone tone = used > 1.0 ? SummaryTone::bad : SummaryTone::good;
+  const double used = objective.share_used->value;
   return ObjectiveVerdict{i18n("Error budget {}", size),
                           used < 2.0 ? i18n("{} used", i18n.rounded_percent(used))
                                      : i18n("used {} times", format_two_significant_digits(used)),
-                          is_known ? tone : SummaryTone::warning, is_known};
+                          verdict_of(objective)};
 }
 
 }  // namespace

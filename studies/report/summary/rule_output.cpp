@@ -2,6 +2,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/schema_builders.hpp"
+#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 
@@ -29,17 +30,16 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
 
 void add_rules_json(Json& json, const std::vector<RuleVerdict>& verdicts) {
   for (const RuleVerdict& verdict : verdicts) {
-    json["rules"][key_of(verdict.rule)] = {{"met", verdict.is_met},
-                                           {"finding", verdict.finding.english()}};
+    Json& rule = json["rules"][key_of(verdict.rule)] = {{"finding", verdict.finding.english()}};
+    add_verdict_json(rule, verdict.reason());
   }
 }
 
 Json rules_schema() {
   return with_description(
       map_schema_of(object_schema_of(
-          {{"met", with_description(kBooleanType, "Whether the design keeps the rule")},
-           {"finding",
-            with_description(kStringType, "The worst case in words, which may change")}})),
+          {{"finding", with_description(kStringType, "The worst case in words, which may change")}},
+          with_verdict_schema(Json::object()))),
       "By key in `objectives`: the verdicts that need no statistics. `demand` is listed only if "
       "the guests or data do not fit until the end of `costs.lifetime`");
 }

@@ -19,7 +19,6 @@ struct RunReportData {
   bool uses_exponential_distributions = false;
   const ExactSolution* exact_solution = nullptr;        ///< null without `--check-exact`
   const InputUncertainty* input_uncertainty = nullptr;  ///< null if it was not estimated
-  double required_pass_fraction = kDefaultRequiredShareOfRuns;
 
   bool has_one_year_runs() const { return std::fabs(campaign.horizon_s - kYear_s) < 1.0; }
   /// Takes an index into `Assessment::services`. A request class has the objectives of its service.

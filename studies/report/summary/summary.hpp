@@ -56,7 +56,6 @@ struct SummaryOptions {
   Language language = Language::english;
   std::string topology_path = {};       ///< used in suggested commands
   std::string what_if_flags_text = {};  ///< flags that changed the topology: "--without zone-2"
-  std::optional<double> required_pass_fraction = {};  ///< `--check`: share of runs that must pass
   Medium medium = Medium::terminal;
   /// Set if the topology was imported from a configuration, such as Kubernetes manifests.
   std::optional<ImportSummary> import_summary = {};

@@ -15,9 +15,6 @@ struct SummaryContext {
   Estimates estimates;  ///< scaled to a year or to a run, according to `rate_basis`
   std::vector<const ServiceEstimates*> top_level_services = {};  ///< least available first
 
-  double required_share() const {
-    return options.required_pass_fraction.value_or(kDefaultRequiredShareOfRuns);
-  }
   bool is_for_terminal() const { return options.medium == Medium::terminal; }
   bool is_import() const { return options.import_summary.has_value(); }
   /// True if the reader has a topology file and a terminal, so that advice may name keys.

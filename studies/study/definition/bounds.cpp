@@ -1,4 +1,5 @@
 #include "studies/study/definition/bounds.hpp"
+#include <cmath>
 
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/measures.hpp"
@@ -45,6 +46,30 @@ void add_objective_bounds(const Topology& topology, double tolerance,
       std::ranges::count(bounds, kPermanentLossesMeasure, &MeasureBound::measure) == 0) {
     const double limit = permanent_losses_per_year_at(*durability);
     bounds.push_back({kPermanentLossesMeasure, limit, tolerance * limit});
+  }
+}
+
+std::optional<ObjectiveKind> objective_kind_of(const MeasureBound& bound) {
+  if (bound.measure == "unavailability" || bound.measure == kAvailabilityInServiceHours.key)
+    return ObjectiveKind::availability;
+  if (bound.measure == "request_availability") return ObjectiveKind::requests;
+  if (bound.measure == kPermanentLossesMeasure) return ObjectiveKind::durability;
+  return std::nullopt;
+}
+
+void apply_bounds(const std::vector<MeasureBound>& bounds, Objectives& objectives) {
+  for (const MeasureBound& bound : bounds) {
+    const std::optional<ObjectiveKind> kind = objective_kind_of(bound);
+    // The limits of single services come from the topology.
+    if (!kind || bound.applies_only_to_listed_services()) continue;
+    if (kind == ObjectiveKind::durability) {
+      objectives.durability = std::exp(-bound.limit);
+    } else if (kind == ObjectiveKind::requests) {
+      objectives.defaults.min_served_share = bound.limit;
+    } else {
+      objectives.defaults.availability = bound.is_minimum ? bound.limit : 1.0 - bound.limit;
+      if (!bound.is_minimum) objectives.service_hours = nullptr;
+    }
   }
 }
 
@@ -103,8 +128,8 @@ void read_plan_settings(const Settings& settings, const Topology& base, Study& s
   if (!study.event_selection.only_experiment_name.empty())
     plan.horizon_s = study.campaign.horizon_s;
   plan.relative_tolerance = tolerance;
-  plan.required_share_of_lifetimes =
-      plan_keys.number_or("lifetimes_without_violation", plan.required_share_of_lifetimes);
+  if (plan_keys.has("lifetimes_without_violation"))
+    plan.required_share_of_lifetimes = plan_keys.number("lifetimes_without_violation");
   plan.confidence = plan_keys.number_or("confidence", plan.confidence);
   plan.max_runs_per_design = static_cast<std::uint64_t>(plan_keys.number_or("runs_at_most", 1e7));
   if (!plan_keys.has("cost_tolerance")) return;

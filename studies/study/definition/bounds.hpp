@@ -20,6 +20,11 @@ void read_plan_settings(const Settings& settings, const Topology& base, Study& s
                         Diagnostics& diagnostics);
 
 /// An estimate, paired with the bound that applies to it.
+/// Returns the objective of a topology that limits the same figure, if there is one.
+std::optional<ObjectiveKind> objective_kind_of(const MeasureBound& bound);
+/// Replaces the targets of `objectives` with those of the bounds.
+void apply_bounds(const std::vector<MeasureBound>& bounds, Objectives& objectives);
+
 struct EstimateWithBound {
   const MeasureBound* bound = nullptr;
   std::optional<Estimate> estimate;

@@ -26,7 +26,7 @@ enum class SweepKind : unsigned char { full_factorial, one_at_a_time, latin_hype
 struct MeasureBound {
   std::string measure;  ///< the measure's key, such as "unavailability"
   double limit = 0.0;
-  double tolerance = 0.0;  ///< the indifference zone around `limit`, in the same unit
+  double tolerance = 0.0;  ///< a design that meets `limit` by less may count as not shown
   bool is_minimum = false;
   std::string service_name = {};  ///< set only in an entry of `service_overrides`
   std::vector<MeasureBound> service_overrides = {};  ///< for services with their own limit
@@ -46,8 +46,8 @@ struct MeasureBound {
 struct PlanSettings {
   std::vector<MeasureBound> bounds;  ///< each applies to every service that has the measure
   double confidence = 0.95;          ///< probability of correct selection
-  /// Required probability that the asset lifetime passes with no violation of the RTO or the RPO.
-  double required_share_of_lifetimes = 0.9;
+  /// If set, it replaces the share of years that the RTO and RPO require.
+  std::optional<double> required_share_of_lifetimes;
   double relative_tolerance = 0.05;      ///< the indifference zone, as a share of each bound
   double cost_tolerance_per_year = 0.0;  ///< yearly costs that differ by less count as equal
   std::string cost_tolerance_text;       ///< as written, with its currency
@@ -82,7 +82,6 @@ struct SearchSummary {
   std::size_t invalid_design_count = 0;
   std::vector<Message> invalid_changes = {};               ///< one example for each reason
   std::vector<std::vector<Message>> steps_by_design = {};  ///< from today's design
-  Message steps_to_best_guess = {};     ///< to show if the selection confirms no design
   std::vector<Message> not_tried = {};  ///< changes that the file does not describe well enough
   struct SmallerSizes {
     std::vector<Message> reasons;  ///< why the design cannot have fewer hosts or disks
@@ -94,8 +93,6 @@ struct SearchSummary {
   /// One for each architecture whose file had room for its demand.
   std::vector<std::size_t> designs_as_written = {};
   std::vector<std::size_t> designs_without_spof = {};  ///< the cheapest of each architecture
-  /// Finalists that are not shown to meet the objectives, if another one is.
-  std::vector<std::size_t> designs_not_shown = {};
 };
 
 struct Study {
@@ -111,7 +108,6 @@ struct Study {
   SimulatedEventFilter event_selection;  ///< simulate failures only, or a single chaos experiment
   PlanSettings plan_settings;
   bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
-  bool covers_all_events = false;    ///< as if `covers: all` were written, in such a trial
   std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
   std::optional<SearchSummary> search;
 
@@ -176,6 +172,9 @@ LoadedStudy load_study_file(const std::string& path);
 /// Loads a study from texts, and records errors in the result. Does not validate each design; see
 /// `validate_designs`. Pass `base` if the topology is already loaded.
 LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base = {});
+/// Loads the texts of a store. A key without effect may have been allowed when they were stored, so
+/// it is dropped.
+LoadedStudy load_study_as_stored(StudySourceTexts texts);
 /// Formats all errors of a study, its catalogue, its table and its topology for the user.
 std::string format_study_errors(const LoadedStudy& loaded);
 

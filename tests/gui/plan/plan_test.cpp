@@ -125,7 +125,7 @@ TEST_F(PurchasePlanning, ShowsTheClickedDesignAndOpensItOnTheCanvas) {
   for (int row = 0; row < 3; ++row)
     EXPECT_TRUE(view->page().screen_reader_texts().contains(table().item(row, 1)->text()));
   click_mark(1);
-  EXPECT_TRUE(contains_text(page(), "Misses"));
+  EXPECT_TRUE(contains_text(page(), "SLO 99.9 %: MISSED"));
   click_mark(2);
   EXPECT_EQ(table().currentRow(), 1);
   EXPECT_TRUE(contains_text(page(), "3,000"));

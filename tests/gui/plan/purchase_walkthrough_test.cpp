@@ -14,8 +14,9 @@ namespace {
 constexpr double kWritesPerSecond = 20.0;
 constexpr double kLag_s = 2.0;
 /// The ready-made database server crashes every 120 days, and its hardware fails every 4 years.
-constexpr double kFailoversPerYear = 365.0 / 120.0 + 1.0 / 4.0;
-constexpr double kLostWritesPerYear = kWritesPerSecond * kLag_s * kFailoversPerYear;  // 132
+/// After 4.4 % of the crashes, it is back before the failover starts.
+constexpr double kFailoversPerYear = 0.956 * 365.0 / 120.0 + 1.0 / 4.0;
+constexpr double kLostWritesPerYear = kWritesPerSecond * kLag_s * kFailoversPerYear;  // 126
 
 class PurchaseWalkthrough : public UserInputTest {
  protected:
@@ -66,7 +67,7 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
   EXPECT_TRUE(comparison.contains("db: synchronous replication instead of asynchronous."));
 
   // A server is down over 2 h a year. One alone misses the objective, and so does a synchronous
-  // pair, which needs both. An asynchronous pair loses 5 years × 132 writes × 50 USD = 33,000 USD,
+  // pair, which needs both. An asynchronous pair loses 5 years × 126 writes × 50 USD = 31,500 USD,
   // which is more than an in-sync set costs, which goes on without a failed replica.
   click_tab("Plan");
   type("buy db", "4,000");

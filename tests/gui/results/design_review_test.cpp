@@ -231,7 +231,7 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     const QStringList lines =
         unwrap_summary(nines.readAllStandardOutput())
             .remove(QRegularExpression("\nIf  .*(\n\\S.*  +(none|.*of writes|all, .*|rarely))+|"
-                                       "\n +Set `.*|\nNot modelled.*"))
+                                       "\n +Set `.*|\nTo accept.*|\nNot modelled.*"))
             .split('\n', Qt::SkipEmptyParts);
     QStringList expected;
     for (const QString& line : lines) expected << line.split("  ", Qt::SkipEmptyParts);

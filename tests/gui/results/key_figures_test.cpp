@@ -29,7 +29,7 @@ TEST_F(KeyFigures, ShowNinesDowntimeAndLostWritesWithIntervalsAndObjectives) {
   EXPECT_EQ(availability.verdicts.at(0).objective_text, "SLO 99.9 %");
   EXPECT_EQ(downtime.verdicts.at(0).objective_text, "Error budget 8.8 h");
   EXPECT_EQ(downtime.verdicts.at(1).objective_text, "RTO 1 min");
-  EXPECT_EQ(lost_writes.verdicts.at(0).tone, report::SummaryTone::bad);
+  EXPECT_EQ(lost_writes.verdicts.at(0).verdict, Verdict::missed);
 }
 
 TEST_F(KeyFigures, AreTheReliabilityAndTheMeanLifeIfNothingIsRepaired) {

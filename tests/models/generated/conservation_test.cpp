@@ -4,6 +4,7 @@
 #include <numeric>
 #include <regex>
 
+#include "studies/estimate/permanent_loss.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/study/runner.hpp"
@@ -238,8 +239,9 @@ TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) 
                              });
     const std::atomic<bool> not_cancelled{false};
     run_on_threads(scheduler, designs, 2, not_cancelled);
-    const std::string direct_results =
-        format_estimates(estimate(*system, campaign, run_campaign(*system, campaign)), digits);
+    Estimates direct = estimate(*system, campaign, run_campaign(*system, campaign));
+    limit_lost_writes_to_all_writes(*system, direct);
+    const std::string direct_results = format_estimates(direct, digits);
     return study_results == direct_results
                ? ""
                : fmt::format("a study says\n{}and a run\n{}", study_results, direct_results);

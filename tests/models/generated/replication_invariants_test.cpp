@@ -43,6 +43,7 @@ class WriteConservationChecker final : public Observer {
   bool promotes_standby = true;
   double acknowledged_writes = 0.0;
   double lost_writes = 0.0;
+  double counted_beyond_run = 0.0;  ///< by permanent losses
   double rejected_writes = 0.0;
   double offered_writes = 0.0;
   std::uint64_t loss_events = 0;
@@ -52,6 +53,7 @@ class WriteConservationChecker final : public Observer {
     ++snapshot.control.instant_end_subscriber_count;
     acknowledged_writes = lost_writes = rejected_writes = offered_writes = last_update_s_ = 0.0;
     served_per_s_ = former_primary_writes_per_s_ = offered_per_s_ = 0.0;
+    counted_beyond_run = 0.0;
     previous_snapshot_.clear();
     former_primary_active_ = false;
   }
@@ -71,7 +73,11 @@ class WriteConservationChecker final : public Observer {
     if (measure != system_.groups[0].replication_measures->lost_writes) return;
     integrate_until(snapshot.time_s);
     EXPECT_GE(amount, 0.0);
-    lost_writes += amount;
+    // A permanent loss takes all that is left, whatever it counts.
+    const bool is_permanent = amount == system_.groups[0].writes_of_lifetime();
+    const double taken = is_permanent ? acknowledged_writes - lost_writes : amount;
+    lost_writes += taken;
+    counted_beyond_run += amount - taken;
     loss_events += amount > 0 ? 1 : 0;
     EXPECT_LE(lost_writes, acknowledged_writes + tolerance())
         << "more writes were lost than acknowledged";
@@ -219,10 +225,10 @@ TEST(GeneratedReplication, AccountsForEveryWrite) {
     EXPECT_NEAR(outage_summary->services[2].failed_requests.x, ledger.rejected_writes,
                 1e-6 * ledger.offered_writes);
     // The summary's lost writes are the reported losses plus writes held only by a former primary.
-    EXPECT_NEAR(summary.groups[0].lost_writes.x,
-                ledger.lost_writes + (generated.promotes_standby ? doomed : 0.0),
+    const double lost_writes = summary.groups[0].lost_writes.x - ledger.counted_beyond_run;
+    EXPECT_NEAR(lost_writes, ledger.lost_writes + (generated.promotes_standby ? doomed : 0.0),
                 1e-9 * ledger.acknowledged_writes + 1e-6);
-    EXPECT_LE(summary.groups[0].lost_writes.x, ledger.acknowledged_writes + 1e-6);
+    EXPECT_LE(lost_writes, ledger.acknowledged_writes * (1.0 + 1e-9) + 1e-6);
     if (generated.strictly_synchronous) {
       EXPECT_EQ(ledger.lost_writes, 0.0) << "strictly synchronous replication lost writes";
       ++strict_count;

@@ -40,7 +40,7 @@ TEST(SloWindows, BreachProbabilityMatchesThePoissonProcess) {
   ASSERT_TRUE(slo.error_budget);
   EXPECT_EQ(slo.error_budget->window_s, 30 * kDay_s);
   EXPECT_NEAR(slo.error_budget->allowed_downtime_s.value_or(0.0), 25.92, 1e-6);
-  expect_agrees(slo.error_budget->share_used, 60.0 / (100 * kDay_s) / 1e-5, "share of the budget");
+  expect_agrees(*slo.share_used, 60.0 / (100 * kDay_s) / 1e-5, "share of the budget");
 }
 
 /// Of twelve windows with a budget of 43.2 min each, only those with more downtime count.
@@ -76,7 +76,7 @@ TEST(SloWindows, CountOnlyDowntimeInServiceHours) {
   ASSERT_TRUE(by_day.error_budget);
   const double budget_s = 0.001 * 28 * 12 * kHour_s;
   EXPECT_NEAR(by_day.error_budget->allowed_downtime_s.value_or(0.0), budget_s, 1e-6);
-  EXPECT_NEAR(by_day.error_budget->share_used.value, 1800.0 / (2 * budget_s), 1e-6);
+  EXPECT_NEAR(by_day.share_used->value, 1800.0 / (2 * budget_s), 1e-6);
 }
 
 /// `shop` loses half of its requests for 2 h in the first window, and `admin` is down in the third.

@@ -37,12 +37,12 @@ TEST(Assessment, ShowsNoObjectiveAsMetWhileRunningOrAfterAStop) {
   campaign.checks_assumptions = true;
   campaign.interrupted = &stopped;
   const auto expect_not_shown = [&](const CampaignResult& result) {
-    EXPECT_STREQ(strict_verdict_name(result.estimates.objectives.at(0)), "not_shown");
+    EXPECT_EQ(verdict_of(result.estimates), Verdict::not_shown);
     const auto figures =
         report::make_key_figures({topology, campaign, result.outcome, result.estimates},
                                  report::Language::english, 0, report::RunState::running);
-    EXPECT_FALSE(figures[0].verdicts.at(0).is_shown);
-    EXPECT_NE(figures[1].verdicts.at(0).tone, report::SummaryTone::good);  // the error budget
+    EXPECT_EQ(figures[0].verdicts.at(0).verdict, Verdict::not_shown);
+    EXPECT_EQ(figures[1].verdicts.at(0).verdict, Verdict::not_shown);  // the error budget
   };
   expect_not_shown(simulate(topology, campaign, [&](const Progress&, const auto& result_so_far) {
     expect_not_shown(result_so_far());
@@ -50,12 +50,12 @@ TEST(Assessment, ShowsNoObjectiveAsMetWhileRunningOrAfterAStop) {
   }));
 }
 
-TEST(Assessment, RunAndSolveGiveTheSameStrictVerdict) {
+TEST(Assessment, RunAndSolveGiveTheSameVerdict) {
   for (const auto& [keys, verdict] :
        {std::pair("", "not_shown"), {", detection: perfect, failover: 0s", "met"}}) {
     for (const char* const command : {"run", "solve --memoryless"}) {
       const auto result = json_of(run_on_topology(command, database_pair(keys), "--json"));
-      EXPECT_EQ(result.at("objectives").front().at("strict_verdict"), verdict) << command << keys;
+      EXPECT_EQ(result.at("objectives").front().at("verdict"), verdict) << command << keys;
     }
   }
   const std::string text = run_on_topology("solve --memoryless", database_pair()).stdout_text;
@@ -71,7 +71,7 @@ TEST(Assessment, DoesNotShowAnSloThatUnseenFailoversWouldMiss) {
                         fmt::format("--json --seed {} --set 'db-*.failures.host.mttf=1000y' "
                                     "--set objectives.availability=99.99999995%",
                                     seed)));
-    EXPECT_EQ(result.at("objectives").front().at("strict_verdict"), "not_shown") << seed;
+    EXPECT_EQ(result.at("objectives").front().at("verdict"), "not_shown") << seed;
   }
 }
 
@@ -112,7 +112,7 @@ TEST_F(StudyCaveats, GiveTheTypicalFiguresAndStrictVerdictsFromTheStore) {
   EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "a typical 36 s")) << text;
   const auto design = json_of(run_nines_cli("study export " + store_)).at("designs").at(0);
   EXPECT_FALSE(design.contains("assumptions_not_checked"));
-  EXPECT_EQ(design.at("strict_verdicts").at("availability"), "not_shown");
+  EXPECT_EQ(design.at("verdicts").at("availability"), "not_shown");
   EXPECT_NEAR(design.at("with_typical_values").at("shop").at("downtime_per_year_s"), 36.0, 3.6);
   const std::string csv = run_nines_cli("study export --csv " + store_).stdout_text;
   EXPECT_TRUE(mentions(csv, "shown:availability,0") && mentions(csv, "assumed:instant_failover"));
@@ -190,12 +190,11 @@ objectives: {availability: 99.99 %}
                                             "--json -o " + folder / "chosen.yaml"));
   const double today = plan.at("designs").at(0).at("unavailability").at("value");
   EXPECT_NEAR(today * kYear_s, 240 * kHour_s / 20'000, 4.0);
-  EXPECT_EQ(plan.at("strict_verdict"), "met");
+  EXPECT_EQ(plan.at("verdict"), "met");
 }
 
-/// Returns the strict verdict of a plan on a pair that fails over in no time.
-std::string strict_verdict_of_plan(const std::string& mttf, const std::string& objective,
-                                   int seed) {
+/// Returns the verdict of a plan on a pair that fails over in no time.
+std::string verdict_of_plan(const std::string& mttf, const std::string& objective, int seed) {
   const TempDir folder;
   std::ofstream(folder / "pair.yaml") << fmt::format(R"(nines: 1
 components:
@@ -207,19 +206,20 @@ objectives: {{{}}}
 )",
                                                      mttf, objective);
   std::ofstream(folder / "plan.yaml") << "nines-study: 1\ntopology: pair.yaml\n";
-  return json_of(run_nines_cli(fmt::format("plan {} --json --seed {}", folder / "plan.yaml", seed)))
-      .at("strict_verdict");
+  const CommandResult plan =
+      run_nines_cli(fmt::format("plan {} --json --seed {}", folder / "plan.yaml", seed));
+  EXPECT_EQ(plan.exit_code, 1);
+  return nlohmann::json::parse(plan.stdout_text).at("verdict");
 }
 
 TEST(Assessment, APlanJudgesTypicalValuesByItsOwnObjectivesAndAllowsForItsFewRuns) {
-  // A failover within five years has a probability of 22 %, and a plan allows 10 %.
-  EXPECT_EQ(strict_verdict_of_plan("20y", "rto: 10s", 1), "not_shown");
+  EXPECT_EQ(verdict_of_plan("20y", "rto: 10s", 1), "not_shown");
   // Typical failovers take 3.6 s a year, and 3.2 s are allowed.
   for (const int seed : {1, 5})
-    EXPECT_EQ(strict_verdict_of_plan("10y", "availability: 99.99999 %", seed), "not_shown");
+    EXPECT_EQ(verdict_of_plan("10y", "availability: 99.99999 %", seed), "not_shown");
 }
 
-TEST(Assessment, APlanDoesNotCallTheRpoOfASingleCopyMet) {
+TEST(Assessment, APlanDoesNotBuyASingleCopyForItsRpo) {
   const TempDir folder;
   std::ofstream(folder / "ledger.yaml") << R"(nines: 1
 components:
@@ -236,19 +236,13 @@ topology: ledger.yaml
 factors: {db: {count: "db-[1..2]", values: [1, 2]}}
 )";
   const std::string command = "plan " + folder / "plan.yaml";
-  const auto plan = json_of(run_nines_cli(command + " --json --report " + folder / "r.html"));
-  EXPECT_EQ(plan.at("chosen"), 1);
-  EXPECT_EQ(plan.at("strict_verdict"), "not_shown");
-  const std::string report = file_contents(folder / "r.html");
-  EXPECT_TRUE(mentions(report, "Not shown that this design meets the objectives"));
-  EXPECT_FALSE(mentions(report, "meets the objective for"));
-  const std::string text = run_nines_cli(command).stdout_text;
-  EXPECT_TRUE(mentions(text, "NOT SHOWN") && !mentions(text, "meets the objectives")) << text;
+  const auto plan = json_of(run_nines_cli(command + " --json"));
+  EXPECT_EQ(plan.at("chosen"), 2);
+  EXPECT_EQ(plan.at("designs").at(0).at("verdict"), "not_shown");
 
-  // A search is free to keep the replica.
   const auto search = json_of(
       run_nines_cli("plan --json " + folder / "ledger.yaml" + " -o " + folder / "chosen.yaml"));
-  EXPECT_EQ(search.at("strict_verdict"), "met");
+  EXPECT_EQ(search.at("verdict"), "met");
   EXPECT_EQ(run_nines_cli("run " + folder / "chosen.yaml" + " --check --strict").exit_code, 0);
 }
 

@@ -50,7 +50,7 @@ services: {orders: {from: users, through: db, workload: {writes: 5/s}}}
 objectives: {rpo: 85s}
 )",
                                 "");
-  EXPECT_EQ(result.at("objectives").at("rpo_s").at("single_events").at("verdict"), "missed");
+  EXPECT_EQ(result.at("objectives").at("rpo_s").at("verdict"), "missed");
   EXPECT_NEAR(number_at(result, "/objectives/rpo_s/met_probability/value"), 0.951, 0.011);
 }
 
@@ -68,9 +68,9 @@ TEST(Incidents, DescribeAFireHoweverRareItIs) {
   }
 }
 
-TEST(Incidents, ThatMissAnObjectiveLeadItsVerdictButOnlyWarnACheck) {
-  const CommandResult result = run_on_topology("run", kNightlyBackup, "--check 95% --strict");
-  EXPECT_EQ(result.exit_code, 0);
+TEST(Incidents, ThatMissAnObjectiveLeadItsVerdictAndFailACheck) {
+  const CommandResult result = run_on_topology("run", kNightlyBackup, "--check");
+  EXPECT_EQ(result.exit_code, 1);
   for (const std::string& text : {result.stdout_text, result.stderr_text})
     EXPECT_NE(text.find("MISSED on site fire"), std::string::npos) << text;
 }
@@ -84,7 +84,7 @@ TEST(CoveredEvents, AreEnforcedByACheck) {
                                           {"[crash]", 0},
                                           {"db", 0},
                                           {"{except: [site]}", 0}}) {
-    EXPECT_EQ(run_on_topology("run --check --strict --runs 640", kNightlyBackup,
+    EXPECT_EQ(run_on_topology("run --check --runs 640", kNightlyBackup,
                               fmt::format("--set 'objectives.covers={}'", covers))
                   .exit_code,
               exit_code)
@@ -118,7 +118,7 @@ objectives: {rto: 4h, rpo: 1h)" +
          more_objectives + "}\n";
 }
 
-TEST(CoveredEvents, DecideAPlanWhichOtherwiseOffersTheDesignThatMeetsThem) {
+TEST(CoveredEvents, DecideAPlan) {
   const TempDir folder;
   const auto plan = [&](const char* more_objectives) {
     return nlohmann::json::parse(run_on_topology("plan --json", with_spare_site(more_objectives),
@@ -131,11 +131,8 @@ TEST(CoveredEvents, DecideAPlanWhichOtherwiseOffersTheDesignThatMeetsThem) {
                                         [](const nlohmann::json& d) { return d.at("design"); }),
                      "/cost_per_year/value");
   };
-  const auto usual = plan("");
-  EXPECT_EQ(cost_of(usual, "chosen"), 12 * 500);
-  EXPECT_EQ(usual.at("single_events").at("rto_s").at("worst"), "site-a fire");
-  EXPECT_EQ(cost_of(usual, "chosen_for_every_event"), 12 * 1200);
-  EXPECT_EQ(cost_of(plan(", covers: all"), "chosen"), 12 * 1200);
+  EXPECT_EQ(cost_of(plan(""), "chosen"), 12 * 1200);
+  EXPECT_EQ(cost_of(plan(", covers: {except: fire}"), "chosen"), 12 * 500);
 }
 
 TEST(Incidents, ThatMissAnObjectiveGetFixesFromAReview) {
@@ -146,9 +143,7 @@ TEST(Incidents, ThatMissAnObjectiveGetFixesFromAReview) {
   for (const nlohmann::json& incident : missed) {
     EXPECT_EQ(incident.at("incident"), "site-a fire");
     const std::string flags = incident.at("fixes").at(0).at("write");
-    EXPECT_EQ(
-        run_on_topology("run --check --strict", with_spare_site(", covers: all"), flags).exit_code,
-        0);
+    EXPECT_EQ(run_on_topology("run --check --strict", with_spare_site(""), flags).exit_code, 0);
   }
 }
 
@@ -166,8 +161,8 @@ runs: 640
   const auto designs =
       nlohmann::json::parse(run_nines_cli(fmt::format("study export {} --json", store)).stdout_text)
           .at("designs");
-  EXPECT_EQ(designs.at(0).at("single_events").at("rto_s").at("verdict"), "missed");
-  EXPECT_EQ(designs.at(1).at("single_events").at("rto_s").at("verdict"), "met");
+  EXPECT_EQ(designs.at(0).at("verdicts").at("rto_s"), "missed");
+  EXPECT_EQ(designs.at(1).at("verdicts").at("rto_s"), "met");
   EXPECT_EQ(designs.at(0).at("incidents").at("orders").at(0).at("label"), "site fire");
 }
 
@@ -220,7 +215,7 @@ objectives: {rto: 1h}
   const auto bad = row_of(result, "bad version in 'weekly'");
   EXPECT_NEAR(number_at(bad, "/frequency/value"), 0.02 * 365 / 7, 0.05);
   EXPECT_NEAR(number_at(bad, "/outage_s/p50"), 3 * 3600, 600);
-  EXPECT_EQ(result.at("objectives").at("rto_s").at("single_events").at("verdict"), "missed");
+  EXPECT_EQ(result.at("objectives").at("rto_s").at("verdict"), "missed");
 }
 
 TEST(Incidents, OfOneHostAreNotDilutedByItsEquals) {
@@ -236,7 +231,7 @@ services: {s: {from: users, through: [web, data]}}
 objectives: {rto: 30min}
 )",
                                 "--runs 64");
-  EXPECT_EQ(result.at("objectives").at("rto_s").at("single_events").at("verdict"), "missed");
+  EXPECT_EQ(result.at("objectives").at("rto_s").at("verdict"), "missed");
   EXPECT_NEAR(number_at(row_of(result, "host-3 dead"), "/outage_s/p50"), 8 * 3600 + 120, 1.0);
   EXPECT_NEAR(number_at(row_of(result, "host-* dead"), "/outage_s/p90"), 135.0, 1.0);
 }
@@ -272,22 +267,22 @@ objectives: {{{}}}
                fmt::format("--set domains.site.failures.flood.time_to_repair={}", repair))
         .exit_code;
   };
-  EXPECT_EQ(exit_code("rto: 4h, covers: all", "2d"), 1);
-  EXPECT_EQ(exit_code("rto: 4h, covers: all", "1h"), 0);
-  EXPECT_EQ(exit_code("rto: 4h", "2d"), 0);
+  EXPECT_EQ(exit_code("rto: 4h", "2d"), 1);
+  EXPECT_EQ(exit_code("rto: 4h", "1h"), 0);
+  EXPECT_EQ(exit_code("rto: 4h, covers: crash", "2d"), 0);
 }
 
 TEST(Incidents, AreJudgedInTheStatesInWhichTheyFindTheSystem) {
   for (const auto& [name, verdict] : {std::pair("backup-never-tried", "missed"),
                                       {"disaster-plan", "missed"},
                                       {"cold-site", "missed"},
-                                      {"backup-tried", "met"},
+                                      {"backup-tried", "missed"},
                                       {"online-shop", "met"}}) {
     const auto objectives =
         nlohmann::json::parse(
             run_nines_cli(fmt::format("run {} --json --runs 640", name)).stdout_text)
             .at("objectives");
-    EXPECT_EQ(objectives.back().at("single_events").at("verdict"), verdict) << name;
+    EXPECT_EQ(objectives.back().at("verdict"), verdict) << name;
   }
 }
 

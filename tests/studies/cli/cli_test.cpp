@@ -39,7 +39,7 @@ TEST(Cli, JsonOutputIsReproducible) {
   EXPECT_EQ(a.stderr_text, "");
   EXPECT_EQ(a.stdout_text, b.stdout_text);
   const auto json = nlohmann::json::parse(a.stdout_text);
-  EXPECT_EQ(json.at("schema_version"), 1);
+  EXPECT_EQ(json.at("schema_version"), 2);
   EXPECT_EQ(json.at("topology"), "web-shop");
   EXPECT_EQ(json.at("runs"), 500);
   EXPECT_TRUE(json.at("services").at("shop").at("unavailability").contains("low"));

@@ -62,7 +62,7 @@ TEST(OldFlags, GiveTheSameResultWithoutAWarning) {
 }
 
 TEST(ErrorBudget, IsInTheSummaryAndInJson) {
-  const std::string run = "run checkout --runs 640 --set objectives.window=30d";
+  const std::string run = "run checkout --set objectives.window=30d";
   EXPECT_NE(run_nines_cli(run).stdout_text.find(" % of 30-day windows; uses "), std::string::npos);
   const auto slo = nlohmann::json::parse(run_nines_cli(run + " --json").stdout_text)
                        .at("objectives")

@@ -42,6 +42,18 @@ TEST(PublicApi, MatchesADirectCampaign) {
   EXPECT_THROW(Simulation::from_text("nines: 1\n"), std::runtime_error);
 }
 
+TEST(PublicApi, GivesTheVerdictAndItsReason) {
+  const Results results = Simulation::from_text(
+                              "nines: 1\n"
+                              "components: {db: {mttf: 25y, time_to_repair: 2h}}\n"
+                              "services: {shop: {through: db}}\n"
+                              "objectives: {availability: 99.9 %, rto: 1h}\n")
+                              .run();
+  using Words = std::map<std::string, std::string>;
+  EXPECT_EQ(results.verdicts, (Words{{"availability", "met"}, {"rto_s", "missed"}}));
+  EXPECT_EQ(results.reasons, (Words{{"rto_s", "event"}}));
+}
+
 /// Covers an ordinary design, and one with ten nines in which plain runs see no outage.
 TEST(PublicApi, AsNeededSamplingMatchesTheCliCsvOutput) {
   for (const std::string name : {"etcd-three", "three-of-everything"}) {

@@ -287,7 +287,7 @@ TEST(PlanHorizon, IsTheLengthOfAChaosExperiment) {
   EXPECT_EQ(plan.result.horizon.length_s(), run_s);
   // Spread over five years, the same hour of downtime would meet the objective.
   EXPECT_NEAR(plan.design(1).unavailability, 3600.0 / run_s, 1e-9);
-  EXPECT_EQ(plan.design(1).verdict, DesignVerdict::infeasible);
+  EXPECT_EQ(plan.design(1).status, DesignStatus::infeasible);
   EXPECT_EQ(plan.chosen_label(), "servers = 2");
 }
 
@@ -344,7 +344,7 @@ TEST(InvalidDesign, IsRejectedWhileOtherDesignsAreStillCompared) {
   EXPECT_EQ(plan.design(1).invalid_reason, "'min_healthy' is 2; group 'web' has 1 member");
   EXPECT_EQ(plan.design(2).invalid_reason,
             "overloaded even with no failures: load 290/s, capacity 90/s in 'web'");
-  EXPECT_EQ(plan.design(2).verdict, DesignVerdict::infeasible);
+  EXPECT_EQ(plan.design(2).status, DesignStatus::infeasible);
 }
 
 /// An invalid base topology must remain design 1, and not be replaced by another design.

@@ -303,7 +303,7 @@ TEST(Purchase, SLOW_StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
                    ", scaling: {by: schedule, least: 5, start: 0s, stages: {second: {at: 1y, "
                    "least: 6}, third: {at: 2y}}}"));
   ASSERT_EQ(purchase.chosen_index, 1U);
-  EXPECT_EQ(purchase.designs[2].compliance, ObjectiveCompliance::misses);
+  EXPECT_EQ(purchase.designs[2].verdict(), Verdict::missed);
   const CandidateDesign& staged = purchase.designs[1];
   EXPECT_NEAR(staged.costs.upfront, 5000, 1e-6);
   EXPECT_NEAR(purchase.designs[0].costs.spending_excluding_losses() -

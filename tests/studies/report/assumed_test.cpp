@@ -48,33 +48,33 @@ groups:
   data: {{policy: primary_replica, members: db, replication: {{}},
          backup: {{every: 1d, restore: 4h, by: nas, {}}}}}
 services: {{shop: {{from: users, through: data, workload: {{writes: 5/s}}}}}}
-objectives: {{rpo: 25h, covers: all}}
+objectives: {{rpo: 25h}}
 )",
                                        server_keys, nas_mttf, backup_keys);
   return json_of("run", yaml, "--runs 10000")["objectives"]["rpo_s"];
 }
 
 TEST(Assumed, AnRpoThatOnlyAnInstantBackupMeetsIsNotShown) {
-  EXPECT_EQ(rpo_with_nas("", "1000y", "")["strict_verdict"], "not_shown");
-  EXPECT_EQ(rpo_with_nas("", "1000y", "ship: 0s")["strict_verdict"], "met");
+  EXPECT_EQ(rpo_with_nas("", "1000y", "")["verdict"], "not_shown");
+  EXPECT_EQ(rpo_with_nas("", "1000y", "ship: 0s")["verdict"], "met");
   const nlohmann::json slow = rpo_with_nas("", "1000y", "ship: 6h");
-  EXPECT_EQ(slow["strict_verdict"], "missed");
+  EXPECT_EQ(slow["verdict"], "missed");
   // Five of 24 failures come between 01:00 and 06:00.
   EXPECT_NEAR(slow["met_probability"]["value"], std::exp(-0.5 * 5 / 24), 0.015);
 }
 
 TEST(Assumed, AnRpoIsNotShownIfTheDataMayBeOnTheNasOfItsBackup) {
   const auto rpo_with = [](const char* keys) { return rpo_with_nas(keys, "3y", "ship: 0s"); };
-  EXPECT_EQ(rpo_with("depends_on: nas")["strict_verdict"], "not_shown");
-  EXPECT_EQ(rpo_with("depends_on: nas, data_on: itself")["strict_verdict"], "met");
+  EXPECT_EQ(rpo_with("depends_on: nas")["verdict"], "not_shown");
+  EXPECT_EQ(rpo_with("depends_on: nas, data_on: itself")["verdict"], "met");
   EXPECT_NEAR(rpo_with("data_on: nas")["met_probability"]["value"], std::exp(-1.0 / 3), 0.023);
 }
 
 TEST(Assumed, AnRpoThatNeedsClientsToLeaveAFormerPrimaryIsNotShown) {
   const auto verdict = [](const std::string& keys) {
-    const std::string yaml = pair_yaml(kStatedFailover + keys, "rpo: 10s") +
+    const std::string yaml = pair_yaml(kStatedFailover + keys, "rpo: 10s, covers: {except: host}") +
                              "faults: [{of: db-1, effect: mute, when: {at: 1min}, for: 5min}]\n";
-    return json_of("run", yaml, "--runs 200 --horizon 1h")["objectives"]["rpo_s"]["strict_verdict"];
+    return json_of("run", yaml, "--runs 200 --horizon 1h")["objectives"]["rpo_s"]["verdict"];
   };
   EXPECT_EQ(verdict(""), "not_shown");
   EXPECT_EQ(verdict(", clients_stay: 0s"), "met");
@@ -84,17 +84,15 @@ TEST(Assumed, AnRpoThatNeedsClientsToLeaveAFormerPrimaryIsNotShown) {
 TEST(Assumed, AnRtoThatOnlyAnInstantFailoverMeetsIsNotShown) {
   const std::string yaml = pair_yaml(kInstantFailover, "rto: 1s");
   const CommandResult checked = run_on_topology("run", yaml, "--check");
-  EXPECT_EQ(checked.exit_code, 0);
+  EXPECT_EQ(checked.exit_code, 1);
   expect_text(checked, "Assumed       db fails over in no time. With a typical 36 s, downtime is");
   expect_text(checked, "Set `detection` and `failover` on db (line 6)");
-  expect_text(checked, "RTO 1.0 s     NOT SHOWN: met only if db fails over in no time");
-  expect_text(checked, "--check: warning: RTO 1.0 s is not shown");
+  expect_text(checked, "RTO 1.0 s     NOT SHOWN: it holds only if db fails over in no time");
+  expect_text(checked, "--check: RTO 1.0 s: NOT SHOWN");
   expect_text(run_on_topology("run", yaml, "--details"), "NOT SHOWN");
-  EXPECT_EQ(run_on_topology("run", yaml, "--check --strict").exit_code, 1);
   EXPECT_EQ(run_on_topology("run", yaml, "--strict").exit_code, 2);
   const nlohmann::json result = json_of("run", yaml);
-  EXPECT_EQ(result["objectives"]["rto_s"]["verdict"], "met");
-  EXPECT_EQ(result["objectives"]["rto_s"]["strict_verdict"], "not_shown");
+  EXPECT_EQ(result["objectives"]["rto_s"]["verdict"], "not_shown");
   const double as_written_s = result["services"]["shop"]["downtime_per_year_s"]["value"];
   EXPECT_NEAR(result["with_typical_values"]["shop"]["downtime_per_year_s"].get<double>(),
               as_written_s + 36 * 365 / 180.0, 6.0);
@@ -113,15 +111,14 @@ TEST(Assumed, AWrittenValueIsAccepted) {
 TEST(Assumed, OnlyTheAssumptionBehindAVerdictIsItsReason) {
   const CommandResult result =
       run_on_topology("run", pair_yaml("replication: {}", "rto: 1s, rpo: 0 writes"));
-  expect_text(result, "NOT SHOWN: met only if db fails over in no time\n");
-  expect_text(result, "NOT SHOWN: met only if the replicas of db never lag\n");
+  expect_text(result, "NOT SHOWN: it holds only if db fails over in no time\n");
+  expect_text(result, "NOT SHOWN: it holds only if the replicas of db never lag\n");
 }
 
 TEST(Assumed, AVerdictDependsOnTheRequiredShare) {
   const std::string yaml = pair_yaml(kInstantFailover, "availability: 99.9996 %");  // 3.5 failovers
-  EXPECT_EQ(run_on_topology("run", yaml, "--check 50% --strict").exit_code, 0);
-  EXPECT_EQ(run_on_topology("run", yaml, "--check 95% --strict").exit_code, 1);
-  EXPECT_EQ(run_on_topology("run", yaml, "--check 95%").exit_code, 0);
+  EXPECT_EQ(run_on_topology("run", yaml, "--check").exit_code, 0);
+  EXPECT_EQ(run_on_topology("run", yaml, "--check 95%").exit_code, 1);
 }
 
 TEST(Assumed, AnRpoThatNothingCanViolateIsNotShown) {
@@ -131,7 +128,7 @@ TEST(Assumed, AnRpoThatNothingCanViolateIsNotShown) {
   db-1: {{kind: node, failures: {{disk: {{mttf: 2y, mttr: 8h, destroys_data: true}}}}}}
 groups:
   db: {{policy: primary_replica, members: db-1, replication: {{}},
-       backup: {{every: 1d, restore: 2h{}}}}}
+       backup: {{every: 1d, ship: 0s, restore: 2h{}}}}}
 services: {{shop: {{from: users, through: db, workload: {{writes: 5/s}}}}}}
 objectives: {{rpo: 25h}}
 )",
@@ -173,10 +170,9 @@ TEST(Assumed, CompareDoesNotPassADesignForOmittingAKey) {
   const std::string command =
       fmt::format("compare {} {} --runs 4000 --check", stated.string(), omitted.string());
   const CommandResult result = run_nines_cli(command);
-  EXPECT_EQ(result.exit_code, 0);
+  EXPECT_EQ(result.exit_code, 1);
   expect_text(result, "db fails over in no time");
-  expect_text(result, "--check: warning: not shown that");
-  EXPECT_EQ(run_nines_cli(command + " --strict").exit_code, 1);
+  expect_text(result, "--check: with typical values,");
   EXPECT_EQ(
       run_nines_cli(
           fmt::format("compare {} --set db.replication.lag=500ms --runs 4000 --check --strict",
@@ -185,7 +181,7 @@ TEST(Assumed, CompareDoesNotPassADesignForOmittingAKey) {
       0);
 }
 
-TEST(Assumed, PlanSaysThatADesignWinsOnlyThroughAnIdealDefault) {
+TEST(Assumed, PlanPassesOverADesignThatWinsOnlyThroughAnIdealDefault) {
   const TempDir folder;
   std::ofstream(folder / "pair.yaml") << R"(nines: 1
 components:
@@ -206,9 +202,8 @@ factors:
 )";
   const CommandResult result = run_nines_cli(fmt::format("plan {}", folder / "study.yaml"));
   EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
-  expect_text(result, "Design 1");
-  expect_text(result, "this design wins only if db fails over in no time");
-  expect_text(result, "With typical values, choose design");
+  expect_text(result, "Design 2: cluster = tuned");
+  expect_text(result, "NOT SHOWN");
 }
 
 TEST(Assumed, EveryClaimIsTranslated) {

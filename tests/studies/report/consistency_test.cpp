@@ -11,6 +11,7 @@
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
+#include "studies/report/summary/key_figures.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/models/generated/failover_generator.hpp"
 #include "tests/studies/recorded_topologies.hpp"
@@ -159,31 +160,21 @@ struct RenderedOutputs {
 void expect_same_objectives(const report::RunReportData& report, const RenderedOutputs& outputs) {
   bool any_missed = false;
   for (const auto& objective : outputs.json.at("objectives")) {
-    any_missed |= objective.value("/single_events/verdict"_json_pointer, "") == "missed";
-    any_missed |= objective.at("verdict") != "met" && objective.at("strict_verdict") != "not_shown";
+    any_missed |= objective.at("verdict") == "missed";
   }
   bool breaks_rule = false;
   for (const auto& rule : outputs.json.value("rules", nlohmann::json::object()))
-    breaks_rule |= rule.at("met") == false;
+    breaks_rule |= rule.at("verdict") == "missed";
   EXPECT_EQ(has_substring(outputs.summary, "MISSED"), any_missed || breaks_rule) << outputs.summary;
-  EXPECT_EQ(std::regex_search(outputs.details,
-                              std::regex("(SLO|RTO|RPO|[Dd]urability|experiments) .*: MISSED")),
-            any_missed)
-      << outputs.details;
+  EXPECT_EQ(has_substring(outputs.details, "MISSED"), any_missed) << outputs.details;
   if (report.topology.services.size() > 1) return;
-  const report::ServiceHeadline headline =
-      report::make_headline(report, report::Language::english, 0);
-  EXPECT_EQ(std::ranges::count(headline.verdicts, report::SummaryTone::bad,
-                               &report::ObjectiveVerdict::tone) > 0,
-            any_missed);
-  for (const report::ObjectiveVerdict& verdict : headline.verdicts) {
-    const bool is_rto_or_rpo =
-        verdict.objective_text.starts_with("RTO ") || verdict.objective_text.starts_with("RPO ");
-    if (!is_rto_or_rpo || verdict.tone == report::SummaryTone::bad) continue;
-    const std::regex expected(verdict.is_shown ? "met in (at least )?[0-9.]+ % of "
-                                               : "NOT SHOWN: ");
-    EXPECT_TRUE(std::regex_search(verdict.outcome_text, expected)) << verdict.outcome_text;
+  Verdict worst = Verdict::met;
+  for (const report::KeyFigure& figure :
+       report::make_key_figures(report, report::Language::english, 0, report::RunState::finished)) {
+    for (const report::ObjectiveVerdict& verdict : figure.verdicts)
+      worst = std::max(worst, verdict.verdict);
   }
+  EXPECT_EQ(worst == Verdict::missed, any_missed);
 }
 
 void expect_same_data_loss(const report::RunReportData& report, const ServiceEstimates& service,

@@ -186,7 +186,9 @@ TEST_F(DataCheck, SLOW_APlanMustNotReplaceADatabaseOrDropItsBackupsOrItsFailover
   TestPlan replaced = TestPlan(before).mark_replaced("aws_db_instance.main");
   EXPECT_TRUE(
       has_text(check_plan(before, replaced, 1), "the plan replaces `aws_db_instance.main`"));
-  check_plan(before, replaced, 0, "--check");
+  check_plan(before, replaced, 1, "--check");
+  check_plan(before, replaced, 0, "--check --accept replaced:aws_db_instance.main");
+  EXPECT_TRUE(has_text(check_plan(before, replaced, 0, ""), "warning: the plan replaces"));
   check_plan(before,
              replaced.set("aws_db_instance.main", R"({"tags": {"nines/accept": "replaced"}})"), 0);
   EXPECT_TRUE(has_text(

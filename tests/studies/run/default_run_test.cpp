@@ -114,7 +114,7 @@ objectives: {availability: 80 %}
 )");
   const auto json = nlohmann::json::parse(result.stdout_text);
   EXPECT_LT(json["runs"], 64);
-  EXPECT_EQ(json["objectives"]["availability"]["strict_verdict"], "not_shown");
+  EXPECT_EQ(json["objectives"]["availability"]["verdict"], "not_shown");
   EXPECT_NEAR(json["services"]["s"]["downtime_per_year_s"]["value"].get<double>() / 86400.0,
               365 * 6.0 / 121, 5.0);
 }
@@ -196,7 +196,7 @@ objectives: {availability: 99.9999 %}
                                                 .stdout_text);
   for (const nlohmann::json& subject : {result.at("services").at("s"), result.at("groups").at("g")})
     EXPECT_NE(subject.at("seldom_seen").dump().find("not_estimated"), std::string::npos);
-  EXPECT_EQ(result.at("objectives").at("availability").at("strict_verdict"), "not_shown");
+  EXPECT_EQ(result.at("objectives").at("availability").at("verdict"), "not_shown");
 }
 
 /// Each order of the repair queue is a state: there are about ten million.

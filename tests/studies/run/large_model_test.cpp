@@ -105,7 +105,7 @@ TEST(LargePool, DoesNotMeetAnSloOnAnEstimateThatMayLackOutages) {
   campaign.steady_state = true;
   campaign.seed = 2;
   const ObjectiveEstimate slo = simulate(topology, campaign).estimates.objectives[0];
-  EXPECT_FALSE(objective_status(slo) == ObjectiveStatus::met && is_shown(slo));
+  EXPECT_NE(verdict_of(slo), Verdict::met);
 }
 
 TEST(LargeModel, CountsRestartsThatOverlapAfterTwoPowerCuts) {

@@ -33,6 +33,30 @@ groups:
   nas: {policy: active_active, members: server}
 services: {share: {through: nas, downtime_cost: 2000 EUR/h}}
 """
+SUPPLIED = """nines: 1
+types: {supply: {SUPPLY, cost: {run: 100 USD/y}}}
+components:
+  supply-1: {type: supply}
+  room: {depends_on: supply-1, failures: {}}
+services: {office: {through: room}}
+objectives: {availability: 99.999 %}
+"""
+SLOW_STREAM = """nines: 1
+types: {server: {mttf: 1y, mttr: 4h, cost: {buy: 1000 EUR}}}
+domains:
+  main: {failures: {fire: {mttf: 200y, mttr: 30d, destroys_data: true}}}
+  remote: {failures: {fire: {mttf: 200y, mttr: 30d, destroys_data: true}}}
+components:
+  db-[1..2]: {type: server, domain: main}
+  db-remote: {type: server, domain: remote}
+streams: {far: {to: db-remote, mode: asynchronous, lag: 30min}}
+groups:
+  db: {policy: primary_replica, members: [db-1, db-2, db-remote], failover: 15s,
+       replication: {mode: in_sync_set, degrade_after: 10s},
+       detection: {heartbeat: {interval: 1s, misses: 10}}}
+services: {erp: {through: db, workload: {writes: 50/s}}}
+objectives: {rpo: 15min, covers: all}
+"""
 UNUSED_ROOM = """nines: 1
 components:
   osd-[1..6]: {part: server-x86, room: {memory: 34TB}, cost: {buy: 14000 USD}}
@@ -76,7 +100,7 @@ class InFolder(unittest.TestCase):
 
     def rules(self, name, *options):
         result = json.loads(self.nines("run", name, "--runs", "2", "--json", *options).stdout)
-        return {rule: verdict["met"] for rule, verdict in result["rules"].items()}
+        return {rule: entry["verdict"] == "met" for rule, entry in result["rules"].items()}
 
 
 class Rules(InFolder):
@@ -92,7 +116,7 @@ class Rules(InFolder):
         self.assertTrue(self.rules(name, "--set", "objectives.no_spof=true")["no_spof"])
         self.assertFalse(self.rules("file-server", "--set", "objectives.no_spof=true")["no_spof"])
         check = self.nines("run", name, "--runs", "2", "--check", exit_code=1)
-        self.assertIn("80 % limit: the memory of pve-* is 97 % full", check.stderr)
+        self.assertIn("80 % limit: MISSED: the memory of pve-* is 97 % full", check.stderr)
 
     def test_a_spare_server_is_beyond_the_load_at_the_end_of_the_lifetime(self):
         name = self.write(WEB)
@@ -115,6 +139,29 @@ class Rules(InFolder):
         name = self.starter("storage-cluster", ("150TB", "60PB"))
         self.assertIn("up to 4,000 hosts and disks", self.nines("plan", name, exit_code=3).stderr)
 
+    def test_a_spare_is_needed_of_every_kind_of_part(self):
+        name = self.write(WEB.replace("groups: {", "groups: {edge: {policy: active_standby, "
+                                      "members: lb-*, detection: vrrp}, ")
+                          .replace("components: {", 'components: {"lb-[1..2]": {part: '
+                                   "load-balancer-appliance, cost: {buy: 1 EUR}}, ")
+                          .replace("through: web", "through: [edge, web]"))
+        self.assertIn(2, self.order(self.plan(name)).values())
+
+    def test_a_group_with_load_and_no_capacity_does_not_shrink(self):
+        name = self.write(WEB.replace("capacity: 100/s, ", "").replace("1..3", "1..12")
+                          .replace(", growth: 10 %/y", ""))
+        self.assertEqual(self.order(self.plan(name)), {"server": 12})
+
+    def test_an_outside_supply_is_not_doubled(self):
+        for supply in ("part: mains-us", "part: internet-line", "kind: wan, mttf: 1y, mttr: 4h"):
+            name = self.write(SUPPLIED.replace("SUPPLY", supply))
+            text = self.nines("plan", name, "--no-rare-events", exit_code=1).stdout
+            self.assertIn("a second supply, which may fail with the first", text)
+
+    def test_a_slow_stream_keeps_its_lag(self):
+        self.plan(self.write(SLOW_STREAM), exit_code=1)
+        self.plan(self.write(SLOW_STREAM.replace("lag: 30min", "lag: 10s")))
+
     def test_a_lone_server_is_not_cloned_onto_its_disks(self):
         plan = self.plan(self.write(LONE_SERVER))
         self.assertEqual(self.order(plan), {"server": 1, "disk": 4})
@@ -125,12 +172,6 @@ class Rules(InFolder):
         plan = self.plan(self.write(UNUSED_ROOM))
         self.assertEqual(self.order(plan), {"osd": 6})
         self.assertIn("fewer osd", plan["search"]["not_tried"][0])
-
-    def test_a_tier_keeps_its_size_if_its_capacity_gets_no_load(self):
-        text = WEB.replace("{through: web,", "{through: app, depends_on: web,")
-        plan = self.plan(self.write(text.replace("components: {", "components: {app: {}, ")))
-        self.assertEqual(self.order(plan), {"server": 3})
-        self.assertIn("`capacity` is not checked", plan["search"]["not_tried"][0])
 
     def test_architectures_must_have_equal_objectives_currency_and_lifetime(self):
         first = self.starter("vm-cluster")
@@ -209,13 +250,14 @@ class Orders(InFolder):
         plan = self.plan("vm-cluster-san", "vm-cluster")
         self.assertEqual(self.order(plan), {"large": 4, "ssd-8": 12, "switch": 2})
         self.assertEqual(plan["design_file"], "vm-cluster-chosen.yaml")
-        self.assertTrue(any("vm-cluster-san" in d["label"] and d["verdict"] == "costs_more"
+        self.assertTrue(any("vm-cluster-san" in d["label"] and "costs_more_by_per_year" in d
                             for d in plan["designs"]))
 
-    def test_a_second_feed_is_bought_only_where_it_pays(self):
-        self.assertEqual(self.order(self.plan("server-room-power"))["feed"], 2)
-        cheap = self.starter("server-room-power", ("2000 EUR/h", "20 EUR/h"), ("99.99 %", "99.9 %"))
-        self.assertEqual(self.order(self.plan(cheap)), {"feed": 1, "ups": 1, "pdu": 1})
+    def test_a_second_pdu_is_bought_only_where_it_pays(self):
+        dear = self.starter("server-room-power", ("2000 EUR/h", "20000 EUR/h"))
+        self.assertEqual(self.order(self.plan(dear))["pdu"], 2)
+        cheap = self.starter("server-room-power", ("2000 EUR/h", "20 EUR/h"))
+        self.assertEqual(self.order(self.plan(cheap)), {"generator": 1, "ups": 1, "pdu": 1})
 
 
 if __name__ == "__main__":

@@ -132,13 +132,13 @@ class ReleasedStores(unittest.TestCase):
                 self.assertEqual(self.exported(store), self.exported(self.run_anew(store)))
 
     def test_a_finished_study_is_corrected(self):
-        """A fire every 50 years loses the writes since the start; 0.3.0 spared the backup."""
+        """A fire every 50 years loses the writes of five years; 0.3.0 spared the backup."""
         store = copy(TESTS / "studies/files/released/ae0addd7.db.xz")
         lost_writes = ("1", "g", "lost_writes_per_year")
         self.assertLess(float(self.exported(store)[lost_writes]["high"]), 2000)
         self.printed("study", "resume", store, "--quiet")
         row, year_s = self.exported(store)[lost_writes], 365 * 86400
-        self.assertTrue(2000 < float(row["low"]) < year_s / 2 / 50 < float(row["high"]), row)
+        self.assertTrue(2000 < float(row["low"]) < 5 * year_s / 50 < float(row["high"]), row)
 
     def run_anew(self, store):
         """Runs the texts of a store into a new one, and returns that."""

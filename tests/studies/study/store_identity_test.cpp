@@ -2,6 +2,7 @@
 #include <sqlite3.h>
 
 #include "models/measures/summary_bytes.hpp"
+#include "studies/study/definition/study.hpp"
 #include "studies/study/store/store.hpp"
 #include "tests/support/program.hpp"
 
@@ -30,6 +31,18 @@ class StoreIdentity : public testing::Test {
 
   TempDir folder_;
 };
+
+TEST(StoredStudy, LoadsWithAKeyThatAFileMayNoLongerHave) {
+  StudySourceTexts texts;
+  texts.study_text = "nines-study: 1\ntopology: t.yaml\n";
+  texts.topology_path = "t.yaml";
+  texts.topology_text =
+      "nines: 1\n"
+      "components: {ups: {mttf: 5y, mttr: 1d, capacity: 10/s}, web: {mttf: 1y, mttr: 1h}}\n"
+      "services: {site: {through: web, depends_on: ups, workload: {reads: 5/s}}}\n";
+  EXPECT_FALSE(load_study(texts).study);
+  EXPECT_TRUE(load_study_as_stored(texts).study);
+}
 
 TEST_F(StoreIdentity, SurvivesARewordingButNotAnotherValue) {
   for (const auto& [command, store] : {std::pair{"study run", "a.db"}, {"plan", "b.db"}}) {

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <regex>
 #include <set>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "topologies/document/parts.hpp"
 #include "topologies/features/pools.hpp"
 #include "topologies/layout/rows.hpp"
 
@@ -88,12 +90,34 @@ bool has_unused_room(const Topology& topology, const Tier& tier) {
          std::ranges::none_of(topology.components, asks_for_room);
 }
 
+/// True for mains power or a line. Most files say so only by the name, or by renting what other
+/// components depend on.
+bool comes_from_outside(const Topology& topology, std::size_t c) {
+  const TopologyComponent& component = topology.components[c];
+  const std::string& kind = component.kind->schema.name;
+  if (kind == "internet" || kind == "wan") return true;
+  if (component.spec->part) return is_outside_supply(component.spec->part->name);
+  static const std::regex kSupplyName(
+      "(.*[-_])?(grid|mains|utility|fibre|fiber|isp|internet|uplink|wan|dsl)([-_]?(\\d+|[a-d]))?",
+      std::regex::icase);
+  const auto& cost = component.spec->cost;
+  return std::regex_match(component.name, kSupplyName) ||
+         (kind == "node" && cost && cost->run_per_s && !cost->buy &&
+          topology.depended_on_components_and_groups().contains({false, c}));
+}
+
 }  // namespace
 
 Message why_not_cloned(const Topology& topology, const TopologyComponent& component) {
   const std::size_t c = position_of(topology, component);
   if (component.is_fleet())
     return {"a second {}, because its `count` is the demand", component.name};
+  if (comes_from_outside(topology, c)) {
+    return {
+        "a second {}, which may fail with the first; write it into the file, and let both depend "
+        "on what they share",
+        name_without_numbering(component.name)};
+  }
   if (holds_disks(topology, c)) {
     return {"a second {} with its disks, which needs a `pool` on a range of hosts",
             name_without_numbering(component.name)};
@@ -111,6 +135,13 @@ Message why_not_cloned(const Topology& topology, const TopologyComponent& compon
       component.name};
 }
 
+bool may_share_unknown_load(const Tier& tier) {
+  const ComponentSpec& member = *tier.members.front()->spec;
+  return tier.members.size() > 1 && !member.capacity_per_s && !member.room &&
+         (tier.group == nullptr || (tier.group->policy->schema.name == "active_active" &&
+                                    !tier.group->spec.min_healthy.is_explicit()));
+}
+
 Message why_not_shrunk(const Topology& topology, const Tier& tier) {
   if (has_unused_room(topology, tier)) {
     return {
@@ -118,13 +149,15 @@ Message why_not_shrunk(const Topology& topology, const Tier& tier) {
         "`data` of a pool",
         tier.name};
   }
-  if (tier.group == nullptr || !tier.members.front()->spec->capacity_per_s) return {};
-  const auto g = static_cast<std::size_t>(tier.group - topology.groups.data());
-  if (topology.requests_per_s_through(g) > 0 || is_one_of_alternatives(topology, g) ||
-      std::ranges::none_of(topology.services, &TopologyService::has_workload))
+  const auto has_load = [](const TopologyService& s) {
+    return s.has_workload() || s.has_sessions();
+  };
+  if (tier.group == nullptr || !may_share_unknown_load(tier) ||
+      std::ranges::none_of(topology.services, has_load))
     return {};
   return {
-      "fewer {}, whose `capacity` is not checked, because no service has the group in `through`",
+      "fewer {}, because the load that a member can carry is not known; set `capacity` or "
+      "`min_healthy`",
       tier.name};
 }
 

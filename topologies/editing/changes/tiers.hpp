@@ -38,8 +38,10 @@ std::optional<double> yearly_price(const Topology& topology, const TopologyCompo
 /// Returns why a copy of this component would not be a working peer, with the key that would make
 /// it one; nothing if it may be copied.
 Message why_not_cloned(const Topology& topology, const TopologyComponent& component);
-/// Returns why the tier must not shrink, or nothing: a `room` or `capacity` that nothing uses may
-/// stand for a demand which the file does not connect to it.
+/// True if all members work at once, and the file does not say how many of them are needed.
+bool may_share_unknown_load(const Tier& tier);
+/// Returns why the tier must not shrink, or nothing. Its load may need all members, or a `room` or
+/// `capacity` that nothing uses may stand for a demand which the file does not connect to it.
 Message why_not_shrunk(const Topology& topology, const Tier& tier);
 /// True if something depends on this very component, so that a peer cannot take its place.
 bool is_irreplaceable(const Topology& topology, const TopologyComponent& component);

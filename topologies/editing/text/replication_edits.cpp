@@ -221,6 +221,12 @@ std::string ReplicaFeed::mode() const {
   return settings.has("mode") ? settings.text("mode") : "asynchronous";
 }
 
+std::string ReplicaFeed::lag_of_stream() const {
+  return stream != nullptr && stream->source->is_explicit("lag")
+             ? stream->source->at("lag").source_text
+             : "";
+}
+
 std::string ReplicaFeed::arrow_name() const {
   return stream != nullptr
              ? stream->name

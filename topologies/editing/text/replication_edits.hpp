@@ -20,6 +20,8 @@ struct ReplicaFeed {
   /// Returns the stream's settings if they have `key`, and otherwise the group's `replication`.
   const Settings& settings_defining(const std::string& key) const;
   std::string mode() const;
+  /// Returns the `lag` as the replica's own stream states it, or "".
+  std::string lag_of_stream() const;
   /// Returns the name of the replica's arrow in the diagram.
   std::string arrow_name() const;
 };

@@ -93,6 +93,9 @@ struct ConfigSetting {
 struct CheckFinding {
   std::string name;  ///< "backups:db"
   std::string text;
+  /// For a finding that no figure shows. Without `--strict`, only a loss of data fails the check.
+  enum class Harm : unsigned char { possible, destroys_data };
+  Harm harm = Harm::possible;
   bool operator==(const CheckFinding&) const = default;
 };
 

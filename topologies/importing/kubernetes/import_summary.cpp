@@ -152,12 +152,12 @@ void warn_about_unknown_clusters(const SystemModel& model, Messages& messages) {
     if (group.store != nullptr || pod_count < 2) continue;
     for (const std::size_t w : group.workloads) {
       const Workload& workload = model.workload(w);
-      if (workload.kind != "StatefulSet" && !runs_data_store(workload)) continue;
+      if (!may_be_cluster(workload)) continue;
       const std::string product = product_of(workload);
       messages.warn(
           workload.origin,
-          "any one pod of {} is assumed to serve every request; with a primary, a quorum "
-          "or shards, the result is too good",
+          "a majority of the pods of {} is assumed to serve every request; with a primary or "
+          "shards, the result is too good",
           workload.name,
           names_a_data_store(product) && !has_row_for(product)
               ? Message("nines does not know how this product replicates; edit the output of "

@@ -11,6 +11,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
+#include "topologies/importing/kubernetes/manifests/known_images.hpp"
 #include "topologies/importing/kubernetes/pod_timings.hpp"
 
 namespace nines::kubernetes {
@@ -66,6 +67,11 @@ class PodGroupWriter {
     for (const PodGroup& group : model_.paths.groups) {
       DraftEntry entry =
           model_.stores_writes(group) ? make_store_entry(group) : make_entry(group.workloads);
+      if (const std::size_t pods = model_.pod_count(group.workloads);
+          group.store == nullptr && pods > 1 &&
+          std::ranges::any_of(group.workloads,
+                              [&](std::size_t w) { return may_be_cluster(model_.workload(w)); }))
+        entry.settings.emplace_back("min_healthy", std::to_string(pods / 2 + 1));
       if (!model_.stores_writes(group)) {
         entry.settings.emplace_back(
             "detection", format_flow_map({{"health_check", format_health_check(group)}}));

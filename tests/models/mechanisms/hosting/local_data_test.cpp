@@ -27,7 +27,7 @@ faults: [{{of: h-1, when: {{at: 1030s}}, for: {1}s}}]
 
 TEST(LocalData, SurvivesAnOutageThatEndsBeforeTheEviction) { EXPECT_EQ(lost_writes(1, 30), 0); }
 
-TEST(LocalData, IsLostInAMove) { EXPECT_NEAR(lost_writes(1, 100), 10 * 1030, 1); }
+TEST(LocalData, IsLostInAMove) { EXPECT_NEAR(lost_writes(1, 100), 10 * 5 * kYear_s, 1); }
 
 TEST(LocalData, IsRestoredFromABackup) {
   EXPECT_NEAR(lost_writes(1, 100, ", backup: {every: 500s, restore: 1min}"), 10 * 30, 1);

@@ -173,10 +173,9 @@ TEST(Backups, TheQuickestOfEquallyNewOnesIsRestored) {
 }
 
 TEST(Backups, AllWritesAreLostIfNoneSurvives) {
-  expect_loss(kNas + kCloud, fault("online", "attack", 555), 5550, 40);
-  // The second attack finds only the writes since the group started again.
+  expect_loss(kNas + kCloud, fault("online", "attack", 555), kWritesOfLifetime, 40);
   expect_loss(kNas + kCloud, fault("online", "attack", 100) + fault("online", "attack", 555),
-              5550 - 400, 80);
+              2 * kWritesOfLifetime, 80);
 }
 
 TEST(Backups, ADestroyedOneIsReplacedAtItsNextRegularTime) {
@@ -263,7 +262,7 @@ faults: [)" + fault("db-1", "disk", 550) +
                            fault("db-2", "disk", 510);
   EXPECT_NEAR(simulate_replica_run(yaml + "]").total_lost_writes(), 500, 1e-6);
   EXPECT_NEAR(simulate_replica_run(yaml + fault("db-3", "disk", 520) + "]").total_lost_writes(),
-              5500, 1e-6);
+              kWritesOfLifetime, 1e-6);
 }
 
 TEST(LossProfile, SeparatesFailoversFromRestores) {

@@ -49,8 +49,8 @@ TEST(DataOn, ReplicasThatShareTheirStorageAreOneCopy) {
 }
 
 TEST(DataOn, ABackupIsLostWithItsStorage) {
-  EXPECT_NEAR(lost_writes({"nas", "nas", "volume"}, "[nas, disk-*]"), 5500, 1e-6);
-  EXPECT_NEAR(lost_writes({"volume", "array", "nas"}, "[nas, disk-*]"), 5500, 1e-6);
+  EXPECT_NEAR(lost_writes({"nas", "nas", "volume"}, "[nas, disk-*]"), kWritesOfLifetime, 1e-6);
+  EXPECT_NEAR(lost_writes({"volume", "array", "nas"}, "[nas, disk-*]"), kWritesOfLifetime, 1e-6);
 }
 
 TEST(DataOn, TheRestoreWaitsForTheStorage) {
@@ -93,7 +93,7 @@ groups:
   data: {policy: primary_replica, members: db, replication: {},
          backup: {every: 100s, restore: 10s, by: filer}}
   filer: {policy: active_standby, members: nas-*})"),
-              5500, 1e-6);
+              kWritesOfLifetime, 1e-6);
 }
 
 TEST(BackupKeeper, AVirtualMachineBurnsWithAllItsHosts) {
@@ -107,7 +107,7 @@ groups:
          backup: {every: 100s, restore: 10s, by: server}})")
                                    .c_str());
   };
-  EXPECT_NEAR(lost_with("{domain: building}"), 5500, 1e-6);
+  EXPECT_NEAR(lost_with("{domain: building}"), kWritesOfLifetime, 1e-6);
   EXPECT_NEAR(lost_with("{}"), 500, 1e-6);
 }
 

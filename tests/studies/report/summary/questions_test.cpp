@@ -140,9 +140,8 @@ TEST(AnAvailability, LeavesAnRtoOpenWhetherTheAssumedOutageMeetsItOrNot) {
     EXPECT_TRUE(has(summary, "Set `mttr` on cloud"));
     EXPECT_TRUE(has(summary, "NOT SHOWN: an availability does not say"));
     EXPECT_FALSE(has(summary, "MISSED"));
-    EXPECT_EQ(run_on_topology("run", sla_with_rto(rto), "--check --strict").exit_code, 1);
+    EXPECT_EQ(run_on_topology("run", sla_with_rto(rto), "--check").exit_code, 1);
   }
-  EXPECT_EQ(run_on_topology("run", sla_with_rto("2d"), "--check").exit_code, 0);
 }
 
 TEST(AnAvailability, DoesNotHideAnRtoThatAnotherPartMisses) {

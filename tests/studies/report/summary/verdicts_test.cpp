@@ -137,7 +137,7 @@ TEST_F(Verdicts, FailedRequestsCountAgainstAvailabilityUnlessPermitted) {
   EXPECT_LT(checked.stdout_text.find("\nRequests"), checked.stdout_text.find("\nDowntime"));
   const json objective =
       run_json("run --runs 128", topology("")).at("objectives").at("availability");
-  EXPECT_EQ(objective.at("verdict"), "missed_by_requests");
+  EXPECT_EQ(objective.at("reason"), "failed_requests");
   EXPECT_EQ(estimate_value(objective, "met_probability"), 1.0);
   EXPECT_EQ(run_command("run --runs 128 --check", topology(", serves_at_least: 10 %")).exit_code,
             0);
@@ -231,7 +231,7 @@ TEST_F(Verdicts, RpoSumsTheLossesOfAllShardsInOneFailure) {
   // Two of the four shards each lose 2 s of lag at 5 writes/s, which is 20 writes in total.
   const auto rpo_verdict = [&](int writes) {
     return run_json(
-               "run --runs 1 --horizon 3h",
+               "run --runs 64 --horizon 3h",
                one_group_yaml(2,
                               "policy: primary_replica, shards: 4, copies: 2, detection: perfect, "
                               "replication: {lag: 2s}",
@@ -296,18 +296,19 @@ std::string priced_standby_pair_yaml() {
          "objectives: {rto: 1h}\n";
 }
 
-TEST_F(Verdicts, PlanChecksAnRtoOverTheAssetLifetime) {
-  // A single server has no outage in five years with probability exp(-0.5), or 61 %.
-  const std::string server_count_factor = "factors: {n: {count: 'n-[1..2]', values: [1, 2]}}\n";
-  EXPECT_TRUE(has_text(run_plan(priced_standby_pair_yaml(), server_count_factor).stdout_text,
-                       "Design 2: n = 2"));
-  EXPECT_TRUE(has_text(
-      run_plan(priced_standby_pair_yaml(), server_count_factor + "horizon: 1y\n").stdout_text,
-      "Design 2: n = 2"));
-  EXPECT_TRUE(has_text(run_plan(priced_standby_pair_yaml(),
-                                server_count_factor + "plan: {lifetimes_without_violation: 50 %}\n")
-                           .stdout_text,
-                       "Design 1: n = 1"));
+TEST_F(Verdicts, PlanChecksAnRtoByYearsUnlessTheStudyAsksForLifetimes) {
+  // A single server has no longer outage in 95 % of the years, and in 78 % of the lifetimes.
+  const std::string topology =
+      one_group_yaml(2, "policy: active_standby, detection: perfect, takeover: 1min", "",
+                     "cost: {buy: 900 EUR}, failures: {f: {mttf: 1y, mttr: 1h}}") +
+      "objectives: {rto: 3h}\n";
+  for (const std::string horizon : {"", "horizon: 1y\n"}) {
+    const std::string study = horizon + "factors: {n: {count: 'n-[1..2]', values: [1, 2]}}\n";
+    EXPECT_TRUE(has_text(run_plan(topology, study).stdout_text, "Design 1: n = 1"));
+    EXPECT_TRUE(has_text(
+        run_plan(topology, study + "plan: {lifetimes_without_violation: 90 %}\n").stdout_text,
+        "Design 2: n = 2"));
+  }
 }
 
 TEST_F(Verdicts, InvalidValueInAFactorLevelIsReportedAtItsLine) {

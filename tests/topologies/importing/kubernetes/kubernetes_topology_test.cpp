@@ -269,7 +269,7 @@ TEST(KubernetesClusters, AreRecognisedByTheirImage) {
                        App{.name = "lb", .image = "haproxy:3", .calls = {"db"}}.yaml()),
       {"failover: uniform(4.1s 4.3s)"});
   for (const char* image : {"redis:7", "example/kafka-exporter:1"})
-    expect_import_warns(import_with(image), "any one pod of 'db'");
+    expect_import_warns(import_with(image), "a majority of the pods of 'db'");
 }
 
 TEST(KubernetesNames, NeverCollideOrMatchAnotherPattern) {

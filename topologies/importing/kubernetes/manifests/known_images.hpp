@@ -20,6 +20,10 @@ std::vector<std::string> image_words(const Workload& workload);
 
 /// True if the main container is a database, cache or queue.
 bool runs_data_store(const Workload& workload);
+/// True if its pods probably have roles or shards, so that one alone cannot serve.
+inline bool may_be_cluster(const Workload& workload) {
+  return workload.kind == "StatefulSet" || runs_data_store(workload);
+}
 /// True if its data can be fetched again.
 bool is_cache(const Workload& workload);
 /// True if it loses data that matters when its pod moves. Redis without a volume counts as a cache.

@@ -1,0 +1,214 @@
+#include "studies/report/summary/verdict_output.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "engine/base/lists.hpp"
+#include "studies/estimate/permanent_loss.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/objective_label.hpp"
+#include "studies/report/format/schema_builders.hpp"
+#include "studies/report/summary/assumed.hpp"
+#include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/rule_output.hpp"
+
+namespace nines::report {
+namespace {
+
+std::string met_in_text(const Localiser& i18n, const ObjectiveEstimate& o) {
+  const Estimate met = o.share_met();
+  if (1.0 - met.value >= 1e-9) return share_of_periods_text(i18n, o, met.value);
+  // No miss was seen, so give the lower confidence limit.
+  return i18n("at least {}", share_of_periods_text(i18n, o, std::min(met.low, 1.0 - 1e-9)));
+}
+
+std::string met_text(const Localiser& i18n, const ObjectiveEstimate& o) {
+  if (o.kind == ObjectiveKind::durability) return i18n("met");
+  if (o.met_probability.low == 0) return i18n("met on average");
+  if (o.is_slo()) return i18n("met on average, and in {}", met_in_text(i18n, o));
+  if (!o.is_rto_or_rpo()) return i18n("met in {}", met_in_text(i18n, o));
+  return i18n(o.covers.is_all() ? "met on each single event, and in {}"
+                                : "met on each covered event, and in {}",
+              met_in_text(i18n, o));
+}
+
+std::string why_not_shown(const Localiser& i18n, const Assessment& assessment,
+                          const ObjectiveEstimate& o) {
+  const auto claims = [&] { return claims_text(i18n, assumptions_behind(assessment, o)); };
+  const auto percent = [&](double share) {
+    return std::isfinite(share) ? format_decimal(100.0 * share, 3) + " %" : "∞";
+  };
+  switch (judge(o)) {
+    case VerdictReason::mean_undecided:
+      return i18n("the mean is {} to {} of the limit", percent(o.share_used->low),
+                  percent(o.share_used->high));
+    case VerdictReason::share_undecided:
+      return i18n("{} to {} miss it; the limit is {}", percent(o.share_missed().low),
+                  share_of_periods_text(i18n, o, o.share_missed().high),
+                  i18n.exact_percent(1.0 - o.required_share));
+    case VerdictReason::typical_values:
+      return i18n("it holds only if {}", claims());
+    case VerdictReason::unchecked_defaults:
+      return i18n("it is not checked whether it holds only if {}", claims());
+    case VerdictReason::not_simulated:
+      return i18n("no run can miss it if {}", claims());
+    case VerdictReason::unknown_outage_length:
+      return i18n("an availability does not say how long an outage lasts");
+    case VerdictReason::not_computed:
+      return i18n("only a simulation can judge it");
+    default:
+      return i18n("too few runs were simulated");
+  }
+}
+
+/// Returns "; 92 % from db disk", or "" if the verdict names its cause or none is known.
+std::string main_cause_note(const Localiser& i18n, const Assessment& assessment,
+                            const ObjectiveEstimate& o) {
+  const VerdictReason reason = judge(o);
+  if (reason != judge_runs(o)) return {};
+  if (o.is_about_data()) {
+    const ServiceEstimates* const service = least_durable_service(assessment);
+    if (service == nullptr || service->permanent_losses_per_year->value == 0) return {};
+    return "; " + i18n("data lost for good {}", permanent_loss_text(i18n, *service));
+  }
+  const ServiceEstimates* worst = nullptr;
+  for (const ServiceEstimates& s : assessment.services) {
+    if (o.subject.empty() ? worst == nullptr || s.unavailability.value > worst->unavailability.value
+                          : s.name == o.subject)
+      worst = &s;
+  }
+  if (worst == nullptr) return {};
+  const bool is_of_requests =
+      reason == VerdictReason::failed_requests || o.kind == ObjectiveKind::requests;
+  const std::vector<CauseShare>& causes =
+      is_of_requests ? worst->failed_requests_by_cause : worst->downtime_by_cut_set;
+  if (causes.empty()) return {};
+  // The shares are of all hours, and maintenance tends to avoid the service hours.
+  if (o.service_hours && !worst->downtime_by_cause.empty() &&
+      worst->downtime_by_cause.front().causes.front().kind == Cause::Kind::maintenance)
+    return {};
+  return i18n(
+      "; {} from {}", i18n.rounded_percent(causes.front().share.value),
+      format_outage_cause(causes.front().causes, [&](const char* term) { return i18n(term); }));
+}
+
+}  // namespace
+
+SummaryTone tone_of(Verdict verdict) {
+  return verdict == Verdict::met      ? SummaryTone::good
+         : verdict == Verdict::missed ? SummaryTone::bad
+                                      : SummaryTone::warning;
+}
+
+std::string share_of_periods_text(const Localiser& i18n, const ObjectiveEstimate& o, double share) {
+  const double nearest_end = std::min(share, 1.0 - share);
+  // A share must not be rounded to the one that is required, or to 0 or 100 %.
+  const double margin =
+      std::min(std::fabs(share - o.required_share), std::fabs(1.0 - share - o.required_share));
+  const std::string percent =
+      nearest_end > 0 && nearest_end < 0.01
+          ? format_percent_digits(share, 10.0 * std::max(nearest_end, 1e-11))
+          : fmt::format("{:.{}f}", 100.0 * share, o.required_share > 0 && margin < 0.005 ? 1 : 0);
+  return i18n("{} % of {}", percent,
+              o.years_per_run || o.window_s == kYear_s ? i18n("years")
+              : o.window_s                             ? slo_windows_text(i18n, *o.window_s)
+                                                       : i18n.in_context("all runs")("runs"));
+}
+
+std::string verdict_text(const Localiser& i18n, const Assessment& assessment,
+                         const ObjectiveEstimate& o) {
+  const double missed = o.share_missed().value;
+  const auto missed_in = [&] { return share_of_periods_text(i18n, o, missed); };
+  switch (judge(o)) {
+    case VerdictReason::none:
+      return met_text(i18n, o);
+    case VerdictReason::mean:
+      if (o.kind == ObjectiveKind::durability) return i18n("MISSED");
+      return missed > 0 && o.met_probability.high < 1.0
+                 ? i18n("MISSED on average, and in {}", missed_in())
+                 : i18n("MISSED on average");
+    case VerdictReason::failed_requests:
+      return i18n("MISSED on average, counting failed requests");
+    case VerdictReason::share:
+      return i18n("MISSED in {}; the limit is {}", missed_in(),
+                  i18n.exact_percent(1.0 - o.required_share));
+    case VerdictReason::event:
+      return event_verdict_text(i18n, *o.event_verdict) +
+             (missed > 0 ? i18n("; missed in {}", missed_in()) : "");
+    case VerdictReason::event_undecided:
+      return event_verdict_text(i18n, *o.event_verdict);
+    default:
+      return i18n("NOT SHOWN: {}", why_not_shown(i18n, assessment, o));
+  }
+}
+
+std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& o) {
+  if (!o.error_budget || verdict_of(o) == Verdict::not_shown) return {};
+  const double used = o.share_used->value;
+  std::string size;
+  if (o.error_budget->allowed_downtime_s) {
+    const std::string downtime = i18n.rough_duration(*o.error_budget->allowed_downtime_s);
+    size = o.service_hours ? i18n(" ({} in service hours)", downtime) : i18n(" ({})", downtime);
+  }
+  return used < 2.0 ? i18n("; uses {} of the error budget{}", i18n.rounded_percent(used), size)
+                    : i18n("; uses {} times the error budget{}",
+                           format_two_significant_digits(used), size);
+}
+
+SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment) {
+  SummaryLines lines;
+  for (const ObjectiveEstimate* const o : unmet_objectives(assessment)) {
+    const bool names_service = !o->subject.empty() && o->kind != ObjectiveKind::experiments;
+    const std::string label = objective_label(i18n, *o);
+    const bool is_of_several =
+        o->subject.empty() && std::ranges::any_of(assessment.objectives, [&](const auto& own) {
+          return own.kind == o->kind && !own.subject.empty();
+        });
+    const std::string text = verdict_text(i18n, assessment, *o) + error_budget_note(i18n, *o);
+    lines.push_back({names_service ? i18n("{} ({})", label, o->subject) : label,
+                     is_of_several ? i18n("for all services together: ") + text
+                                   : text + main_cause_note(i18n, assessment, *o),
+                     tone_of(verdict_of(*o))});
+  }
+  for (const RuleVerdict& rule : assessment.rules) {
+    if (!rule.is_met)
+      lines.push_back({i18n(rule.name), i18n("MISSED: {}", i18n(rule.finding)), SummaryTone::bad});
+  }
+  return lines;
+}
+
+void add_verdict_json(Json& json, VerdictReason reason) {
+  json["verdict"] = key_of(verdict_for(reason));
+  if (reason != VerdictReason::none) json["reason"] = key_of(reason);
+}
+
+Json with_verdict_schema(Json properties) {
+  properties["verdict"] = with_description(
+      {{"enum", std::vector<std::string>(kVerdictKeys.begin(), kVerdictKeys.end())}},
+      "`--check` passes only if this is `met`");
+  properties["reason"] = with_description(
+      {{"enum",
+        std::vector<std::string>(kVerdictReasonKeys.begin() + 1, kVerdictReasonKeys.end())}},
+      "Why it is not met");
+  return properties;
+}
+
+void add_verdicts_json(Json& json, const Assessment& assessment) {
+  for (const NamedVerdict& named : verdicts_of(assessment)) {
+    json["verdicts"][named.key] = key_of(named.verdict());
+    if (named.reason != VerdictReason::none) json["reasons"][named.key] = key_of(named.reason);
+  }
+  if (json.contains("verdicts")) json["verdict"] = key_of(verdict_of(assessment));
+}
+
+Json with_verdicts_schema(Json properties) {
+  const Json one = with_verdict_schema(Json::object());
+  properties["verdict"] = with_description(one.at("verdict"), "The worst of `verdicts`");
+  properties["verdicts"] =
+      with_description(map_schema_of(one.at("verdict")), "By objective and rule");
+  properties["reasons"] =
+      with_description(map_schema_of(one.at("reason")), "For those that are not met");
+  return properties;
+}
+
+}  // namespace nines::report

@@ -1,0 +1,32 @@
+// Puts the verdicts on objectives and rules into words and into JSON, for every command.
+#pragma once
+
+#include "engine/base/json.hpp"
+#include "studies/report/summary/summary.hpp"
+
+namespace nines::report {
+
+SummaryTone tone_of(Verdict verdict);
+
+/// Formats a share of the periods in which an objective is judged: "86 % of years".
+std::string share_of_periods_text(const Localiser& i18n, const ObjectiveEstimate& objective,
+                                  double share);
+/// Returns the verdict with its reason: "MISSED on site fire (100 % of cases): down for 4 d".
+std::string verdict_text(const Localiser& i18n, const Assessment& assessment,
+                         const ObjectiveEstimate& objective);
+/// Returns "; uses 88 % of the error budget (53 min)", or "" unless the objective is an SLO.
+std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& objective);
+
+/// Returns a line for each objective and rule that is not met, with its figure and main cause.
+SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment);
+/// Returns the line that says what to write to accept those, or none.
+SummaryLines acceptance_lines(const Localiser& i18n, const Assessment& assessment);
+
+/// Adds "verdict" and, unless that is met, "reason".
+void add_verdict_json(Json& json, VerdictReason reason);
+Json with_verdict_schema(Json properties);
+/// Adds "verdict" on all objectives and rules, and "verdicts" and "reasons" by key.
+void add_verdicts_json(Json& json, const Assessment& assessment);
+Json with_verdicts_schema(Json properties);
+
+}  // namespace nines::report
