@@ -51,7 +51,7 @@ services: {{site: {{through: web}}}}
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "t.yaml").write_text(text)
         exact = json.loads(nines(folder, "solve", "t.yaml", "--horizon=1y", "--json").stdout)
-    down = exact["services"]["site"]["over_horizon"]["unavailability"]["value"]
+    down = exact["services"]["site"]["horizon"]["unavailability"]["value"]
     return text + f"objectives: {{availability: {100 * (1 - down / ratio):.10f} %}}\n"
 
 
