@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -14,8 +15,6 @@ struct Simulation::Loaded {
   LazilyCompiledTopologyPtr topology;
   std::string warnings;
 };
-
-static_assert(Simulation::Options{}.horizon_s == kYear_s, "as `nines run`");
 
 namespace {
 
@@ -46,11 +45,11 @@ Results Simulation::run(const Options& options) const {
   campaign.sampling = options.runs == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
   campaign.checks_assumptions = true;
   if (options.runs != 0) campaign.runs = options.runs;
-  campaign.horizon_s = options.horizon_s;
+  if (options.steady_state) use_steady_state(campaign);
+  if (options.horizon_s != 0) campaign.horizon_s = options.horizon_s;
   campaign.seed = options.seed;
   campaign.confidence = options.confidence;
   campaign.threads = options.threads;
-  campaign.steady_state = options.steady_state;
   const CampaignResult result = simulate(topology, campaign);
   Results results;
   results.runs = result.outcome.summary.runs;

@@ -42,12 +42,12 @@ class [[gnu::visibility("default")]] Simulation {
   static Simulation from_text(const std::string& text, const std::string& name = "topology");
 
   struct Options {
-    std::uint64_t runs = 0;                ///< of plain Monte Carlo; 0: as many as needed
-    double horizon_s = 365.0 * 24 * 3600;  ///< simulated time of each run
-    std::uint64_t seed = 1;                ///< the same seed gives the same results
-    double confidence = 0.95;              ///< level of the confidence intervals
-    unsigned threads = 0;                  ///< 0: all usable cores
-    bool steady_state = false;             ///< false: all components start new
+    std::uint64_t runs = 0;     ///< of plain Monte Carlo; 0: as many as needed
+    double horizon_s = 0.0;     ///< simulated time of each run; 0: as `nines run` chooses
+    std::uint64_t seed = 1;     ///< the same seed gives the same results
+    double confidence = 0.95;   ///< level of the confidence intervals
+    unsigned threads = 0;       ///< 0: all usable cores
+    bool steady_state = false;  ///< false: all components start new
   };
   /// Does what `nines run` does. Without `options.runs`, it chooses their number and samples rare
   /// events. Throws std::invalid_argument if an option is invalid.

@@ -179,6 +179,7 @@ ComponentId ModelBuilder::add_component(std::string name, std::vector<FailureMod
     mode.effect = spec.effect;
     mode.repair_start = spec.repair_start;
     mode.initial_age_s = spec.initial_age_s;
+    mode.renewal_cycle_s = spec.renewal_cycle_s;
     mode.is_root_cause = spec.is_root_cause;
     mode.keeps_age_after_repair = spec.keeps_age_after_repair;
     model_.failure_modes.push_back(std::move(mode));

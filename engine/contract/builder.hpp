@@ -20,6 +20,7 @@ struct FailureModeSpec {
   CauseCategory cause_category = {};  ///< without a name: use `name`
   bool is_root_cause = false;
   bool keeps_age_after_repair = false;
+  double renewal_cycle_s = 0.0;
 };
 
 struct VariableSpec {

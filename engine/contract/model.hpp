@@ -274,6 +274,8 @@ struct FailureMode {
   FailureEffect effect = FailureEffect::down;
   RepairStart repair_start = RepairStart::immediate;
   double initial_age_s = 0.0;
+  /// If not 0, the age at which the part is renewed. A start in equilibrium draws an age below it.
+  double renewal_cycle_s = 0.0;
   /// Hash of `name`; selects the mode's random numbers.
   std::uint64_t random_stream = 0;
   std::uint32_t cause_category = 0;  ///< index into Model::cause_categories

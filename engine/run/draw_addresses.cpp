@@ -100,7 +100,14 @@ InitialModeState draw_initial_mode_state(const Model& model, std::uint64_t seed,
   const std::uint64_t stream = stream_in_branch(mode.random_stream, state.branch_id);
   if (!equilibrium || !model.is_independent_renewal(model.components[index(mode.component)])) {
     const double u = draw_uniforms(seed, {stream, state.run_index, 0}).first;
-    return {false, mode.initial_age_s, lifetime.draw_residual(mode.initial_age_s, u)};
+    double age_s = mode.initial_age_s;
+    if (equilibrium && mode.renewal_cycle_s > 0) {
+      // Parts that start together drift apart in the end. The modes of one part have one age.
+      const std::uint64_t part =
+          hash_mix(stable_hash(model.components[index(mode.component)].name), kEquilibriumStream);
+      age_s = mode.renewal_cycle_s * draw_uniforms(seed, {part, state.run_index, 0}).first;
+    }
+    return {false, age_s, lifetime.draw_residual(age_s, u)};
   }
   const double mean_lifetime_s = lifetime.mean();
   if (std::isinf(mean_lifetime_s)) return {false, 0.0, mean_lifetime_s};

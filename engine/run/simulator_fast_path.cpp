@@ -126,9 +126,11 @@ bool Simulator::run_fast_path(double until_s) {
     state_hash_.add(HashedElement::mode_failed, m, 2 * std::int64_t{is_failure} - 1);
 
     const bool is_absorbed = try_flip_without_propagation(mode, is_failure == 0);
+    // During an outage, observers also blame a failure that changes no signal.
+    if (!is_absorbed || must_notify_observers_)
+      causal_chain_ = chain_of_mode(m, draw_index, is_failure == 0);
     if (!is_absorbed) {
       ++current_event_serial_;
-      causal_chain_ = chain_of_mode(m, draw_index, is_failure == 0);
       finish_signal_propagation();
       run_reactions();
     }

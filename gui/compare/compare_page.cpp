@@ -16,6 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/work/configuration_path.hpp"
+#include "studies/estimate/period.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
@@ -420,6 +421,7 @@ void ComparePage::start_comparison() {
   comparison_.reset();
   update_design_list();
   Campaign campaign = default_campaign(*designs_.front().topology);
+  for (const DesignEntry& entry : designs_) cover_period_of(*entry.topology, campaign);
   campaign.checks_assumptions = true;
   if (run_count_box_->value() == run_count_box_->minimum())
     campaign.sampling = Sampling::with_rare_events;

@@ -10,6 +10,7 @@
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/study/incident_changes.hpp"
@@ -204,7 +205,7 @@ QStringList describe_design_changes(const DesignInComparison& baseline,
   for (const std::string& sentence :
        report::incident_change_sentences(report::Localiser(ui_language()), *other.result, service))
     lines << to_qstring(sentence);
-  if (failed_requests_dominate(*after) && !failed_requests_dominate(*before))
+  if (failed_requests_exceed_downtime(*after) && !failed_requests_exceed_downtime(*before))
     lines << Comparing::tr("More requests fail than its downtime alone would explain.");
   return lines;
 }
@@ -419,7 +420,7 @@ class SideBySideLayout {
     add_text_row(Comparing::tr("Nines"), {format_nines(before.nines), format_nines(after.nines)},
                  FontSize::heading);
     const bool shows_failed_requests =
-        failed_requests_dominate(before) || failed_requests_dominate(after);
+        failed_requests_exceed_downtime(before) || failed_requests_exceed_downtime(after);
     for (const ComparedMeasure measure :
          {ComparedMeasure::unavailability, ComparedMeasure::lost_writes_per_year,
           ComparedMeasure::outages_per_year, ComparedMeasure::failed_requests_per_year,

@@ -158,9 +158,8 @@ void ExactView::add_service_rows(const ExactService& s, const ServiceEstimates* 
   add_measure("outages_per_year", s.outages_per_s * kYear_s,
               simulated_estimate(&ServiceEstimates::outages_per_year), format_digits);
   if (s.outages_per_s > 0) {
-    add_measure("time_between_outages_s", (1.0 - s.unavailability) / s.outages_per_s, nullptr,
-                format_time);
-    add_measure("outage_duration_s", s.unavailability / s.outages_per_s, nullptr, format_time);
+    add_measure("time_between_outages_s", s.mean_uptime_s(), nullptr, format_time);
+    add_measure("outage_duration_s", s.mean_outage_s(), nullptr, format_time);
   }
   if (s.load && simulated_service != nullptr && simulated_service->failed_requests_per_year) {
     add_measure("failed_requests_per_year", s.load->failed_requests_per_s * kYear_s,

@@ -55,8 +55,12 @@ SummarySection make_section(PaintedPage& page, const DisplayedSimulationResult& 
       {"causes", report::Breakdown::causes},
       {"failure_modes", report::Breakdown::trigger},
       {"incident_phases", report::Breakdown::incident_phase}};
-  if (name == "yearly_downtime" && !snapshot.service_estimates().no_downtime_seen)
-    return [&](PageColumn area) { return add_downtime_section(page, area, snapshot); };
+  if (name == "yearly_downtime" && !snapshot.service_estimates().no_downtime_seen) {
+    return [&](PageColumn area) {
+      return snapshot.service_estimates().years.empty() ? add_downtime_section(page, area, snapshot)
+                                                        : add_years_section(page, area, snapshot);
+    };
+  }
   if (name == "outage_duration" && can_chart_outage_durations(snapshot))
     return [&](PageColumn area) { return add_outage_durations_section(page, area, snapshot); };
   if (name == "incidents" && has_incidents(snapshot))

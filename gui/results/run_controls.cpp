@@ -8,6 +8,7 @@
 #include "engine/base/cores.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/estimate/period.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
@@ -54,7 +55,8 @@ QWidget* RunControls::make_settings_row() {
   run_count_box_->setValue(0);
   run_count_box_->setGroupSeparatorShown(true);
   run_count_box_->setObjectName("runs");
-  horizon_edit_ = new QLineEdit("1y");
+  horizon_edit_ = new QLineEdit;
+  retranslator_.add_text_setter([this] { horizon_edit_->setPlaceholderText(tr("automatic")); });
   horizon_edit_->setMaximumWidth(120);
   horizon_edit_->setObjectName("horizon");
   seed_box_ = new QSpinBox;
@@ -117,6 +119,7 @@ Campaign RunControls::make_campaign(const Topology& topology) const {
   if (run_count_box_->value() != 0)
     campaign.runs = static_cast<std::uint64_t>(run_count_box_->value());
   campaign.seed = static_cast<std::uint64_t>(seed_box_->value());
+  if (horizon_edit_->text().trimmed().isEmpty()) return campaign;
   const ParseResult<double> horizon =
       parse_quantity(horizon_edit_->text().toStdString(), Dimension::duration);
   if (!horizon.value || !(*horizon.value > 0)) {

@@ -71,8 +71,8 @@ double add_breakdown_section(PaintedPage& page, PageColumn column, const Topolog
     page.add_text(format_whole_percent(share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight},
                   {column.x - 12, y - 2}, kShareWidth);
-    y = page.add_text(as_sentence_start(cause.label, topology), {FontSize::large}, {x, y},
-                      column.width - kShareWidth)
+    y = page.add_text(as_sentence_start(cause.label, topology) + ": " + to_qstring(cause.downtime),
+                      {FontSize::large}, {x, y}, column.width - kShareWidth)
             .bottom() +
         2;
     const double width = std::max(2.0, full_bar_width * share.value);
@@ -149,6 +149,14 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
       add_line(QString::number(one_in), Results::tr("above %1").arg(format_duration(downtime_s)));
   }
   return y;
+}
+
+double add_years_section(PaintedPage& page, PageColumn column,
+                         const DisplayedSimulationResult& snapshot) {
+  const report::Chart chart =
+      report::make_years_chart(snapshot.report(), ui_language(), snapshot.service_index);
+  const double y = add_heading(page, column, to_qstring(chart.title), to_qstring(chart.subtitle));
+  return add_plot(page, chart, {column.x, y, column.width, 160}, YAxis::shown).area.bottom() + 28;
 }
 
 bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot) {

@@ -31,6 +31,8 @@ double add_breakdown_section(PaintedPage& page, PageColumn column, const Topolog
                              std::optional<PaintedPage::Button> first_row_button = std::nullopt);
 double add_downtime_section(PaintedPage& page, PageColumn column,
                             const DisplayedSimulationResult& snapshot);
+double add_years_section(PaintedPage& page, PageColumn column,
+                         const DisplayedSimulationResult& snapshot);
 /// Returns true if the runs without rare-event sampling saw enough outages to chart their lengths.
 bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot);
 double add_outage_durations_section(PaintedPage& page, PageColumn column,

@@ -14,6 +14,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 

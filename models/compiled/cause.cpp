@@ -138,6 +138,8 @@ std::string key_of(const Cause& cause) {
       return "waiting for new members";
     case Cause::Kind::other_cut_sets:
       return "one of many sets, each seldom";
+    case Cause::Kind::partial_outage:
+      return "partial outage";
     case Cause::Kind::event:
       return cause.subject + detail_after("/");
     case Cause::Kind::failover:

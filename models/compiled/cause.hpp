@@ -74,11 +74,12 @@ struct Cause {
     // Elements of cut sets.
     component,  ///< `subject` is down
     phase,      ///< `subject` is in `phase`; `detail` names a bad deployment
-    load_only,  ///< this and the next four have no subject; see cut_finder.hpp
+    load_only,  ///< this and the next five have no subject; see cut_finder.hpp
     misplaced_role,
     no_host,
     no_members,
     other_cut_sets,
+    partial_outage,
     // Triggers.
     event,        ///< the failure mode or timer `detail` of `subject`
     failover,     ///< `subject` ends a failover, to its member `detail` if it has roles

@@ -28,6 +28,7 @@ struct CompiledFailureMode {
   std::string effective_mode_name;  ///< `name`, or the mode that a scripted fault imitates
   FailureModeId id{};
   double capacity_factor = 1.0;  ///< below 1: the mode only degrades the component
+  double error_share = 0.0;      ///< above 0: the mode only fails this share of the requests
   double repair_cost = 0.0;      ///< per repair
   double mean_repair_s = 0.0;
   bool has_assumed_repair_time = false;  ///< the file gives only its availability
@@ -42,9 +43,9 @@ struct CompiledFailureMode {
     mute,     ///< keeps serving, but stops sending heartbeats and advertisements
   };
   FailureSymptom symptom = FailureSymptom::refused;
+  bool only_degrades() const { return capacity_factor < 1.0 || error_share > 0; }
   bool takes_component_down() const {
-    return capacity_factor == 1.0 && triggered_member_mode.empty() &&
-           symptom != FailureSymptom::mute;
+    return !only_degrades() && triggered_member_mode.empty() && symptom != FailureSymptom::mute;
   }
   /// For a domain: the failure mode that this failure triggers in the members. Empty: the members
   /// are only unusable while the domain is down.

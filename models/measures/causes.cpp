@@ -103,6 +103,33 @@ std::uint32_t RootCauseFinder::find_cause(const ObserverRunView& snapshot, std::
   return root_faults.size() == 1 ? root_faults.front() : intern_combined_cause(root_faults);
 }
 
+std::uint32_t RootCauseFinder::find_further_failure(const ObserverRunView& snapshot,
+                                                    std::uint32_t cause) const {
+  const auto root = static_cast<std::uint32_t>(snapshot.root_cause);
+  const bool is_failure =
+      !snapshot.simultaneous_failures.empty() ||
+      (root < model_.failure_modes.size() && snapshot.state.has_failed(FailureModeId(root)));
+  if (!is_failure) return static_cast<std::uint32_t>(kNone<EventSourceId>);
+  bool is_of_cause = false;
+  for_each_root_fault(cause, [&](std::uint32_t fault, double) { is_of_cause |= fault == root; });
+  return is_of_cause ? cause : root;
+}
+
+const std::vector<std::uint32_t>& RootCauseFinder::failed_modes(std::size_t service,
+                                                                const StateView& state) {
+  down_.clear();
+  cut_finder_.append_down_components(service, state, down_);
+  root_faults_.clear();
+  for (const std::uint32_t c : down_) {
+    const Component& component = model_.components[c];
+    for (std::uint32_t m = component.first_mode; m < component.first_mode + component.mode_count;
+         ++m) {
+      if (state.has_failed(FailureModeId(m))) root_faults_.push_back(m);
+    }
+  }
+  return root_faults_;
+}
+
 bool RootCauseFinder::contributes_to_impact(const ObserverRunView& snapshot, std::size_t service,
                                             const CutSet& down, std::uint32_t component,
                                             AttributedImpact impact) {
@@ -158,12 +185,9 @@ void RootCauseFinder::split_by_root_fault(const AmountsById& by_cause,
   by_fault.sort();
 }
 
-AmountsById RootCauseFinder::split_by_root_fault(
-    const std::map<std::uint32_t, double>& by_cause) const {
-  AmountsById amounts;
-  for (const auto& [cause, amount] : by_cause) amounts[cause] = amount;
+AmountsById RootCauseFinder::split_by_root_fault(const AmountsById& by_cause) const {
   AmountsById by_fault;
-  split_by_root_fault(amounts, by_fault);
+  split_by_root_fault(by_cause, by_fault);
   return by_fault;
 }
 

@@ -42,6 +42,8 @@ class RootCauseFinder {
   RootCauseFinder(const Model& model, const std::vector<CompiledService>& services,
                   CutFinder& cut_finder);
 
+  const Model& model() const { return model_; }
+  CutFinder& cut_finder() { return cut_finder_; }
   void on_run_begin() { failed_promotions_.clear(); }
   void on_reward(const ObserverRunView& snapshot, MeasureId measure);
 
@@ -55,6 +57,11 @@ class RootCauseFinder {
   std::uint32_t find_cause(const ObserverRunView& snapshot, std::size_t service,
                            std::uint32_t initial_cause, AttributedImpact impact);
 
+  /// Returns the root fault of a failure at this instant, or `cause` if that holds it; else kNone.
+  std::uint32_t find_further_failure(const ObserverRunView& snapshot, std::uint32_t cause) const;
+  /// Returns the failed modes of the service's components. Valid until the next call of any method.
+  const std::vector<std::uint32_t>& failed_modes(std::size_t service, const StateView& state);
+
   /// Calls `visit(root_fault, share)` for each root fault of `cause`. The shares add up to 1.
   template <class Visit>
   void for_each_root_fault(std::uint32_t cause, const Visit& visit) const {
@@ -66,7 +73,7 @@ class RootCauseFinder {
   /// Converts amounts by cause id into amounts by root fault, splitting combined causes equally.
   /// The result is in ascending order of root fault.
   void split_by_root_fault(const AmountsById& by_cause, AmountsById& by_fault) const;
-  AmountsById split_by_root_fault(const std::map<std::uint32_t, double>& by_cause) const;
+  AmountsById split_by_root_fault(const AmountsById& by_cause) const;
 
  private:
   static constexpr std::uint32_t kFirstCombinedCauseId = 0x80000000U;

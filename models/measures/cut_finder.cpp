@@ -420,6 +420,23 @@ bool CutFinder::causes_failed_requests(std::size_t service, std::uint32_t compon
   return served() > before;
 }
 
+double CutFinder::failed_share_if_healthy(std::size_t service, const StateView& state) {
+  ServiceInputs& inputs = updated_inputs(service, state);
+  watch_leaves(inputs, state);
+  what_if_.reset(inputs.availability);
+  down_.clear();
+  append_down_components(inputs, down_);
+  for (const std::uint32_t component : down_) assume_healthy(component, true);
+  assume_missing_members_running(inputs, NotRunningReason::without_host);
+  what_if_.evaluate(inputs.availability);
+  const auto number = [&](std::uint32_t offset) {
+    return what_if_.numeric_output(inputs.service.metrics_source,
+                                   inputs.service.metrics_offset + offset);
+  };
+  return ServiceStateMetrics{number(0), number(ServiceStateMetrics::kServedRateOffset)}
+      .failed_share();
+}
+
 // ---- Single points of failure ----
 
 void CutFinder::append_risk_key(std::size_t service, const StateView& state,
@@ -520,6 +537,7 @@ std::vector<Cause> causes_of(const Model& model, const CompiledService& service,
       return {Cause::Kind::component, model.components[element].name};
     if (element == kMisplacedRole) return {Cause::Kind::misplaced_role};
     if (element == kOtherCutSets) return {Cause::Kind::other_cut_sets};
+    if (element == kPartialOutage) return {Cause::Kind::partial_outage};
     if (element == kNoHost) return {Cause::Kind::no_host};
     if (element == kNoMembers) return {Cause::Kind::no_members};
     return service.downtime_phases[element - kFirstPhaseElement].cause;

@@ -32,6 +32,8 @@ inline constexpr std::uint32_t kOtherCutSets = 0xFFFFFFFEU;
 inline constexpr std::uint32_t kNoHost = 0xFFFFFFFDU;
 /// No member serves, and autoscaling has not added one yet.
 inline constexpr std::uint32_t kNoMembers = 0xFFFFFFFCU;
+/// The service is up, and the elements before this one make some of its requests fail.
+inline constexpr std::uint32_t kPartialOutage = 0xFFFFFFFBU;
 
 /// A list of cut sets in one buffer, which is cheap to copy and compare.
 class CutSetList {
@@ -98,6 +100,8 @@ class CutFinder {
                          const StateView& state);
   /// True if more requests would be served if `component` were healthy.
   bool causes_failed_requests(std::size_t service, std::uint32_t component, const StateView& state);
+  /// Returns the share of the present load that would fail if no component were down.
+  double failed_share_if_healthy(std::size_t service, const StateView& state);
   /// Returns the components whose failure alone would now take the service down. Empty if the
   /// service is already down.
   CutSet current_single_points_of_failure(std::size_t service, const StateView& state);

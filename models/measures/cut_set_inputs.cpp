@@ -62,7 +62,7 @@ const WatchedComponents& CutSetInputs::components_of(const CompiledService& serv
   for (const ComponentId id : ids) watched.push_back({model_.components[index(id)].up_signal});
   for (std::uint32_t position = 0; position < components.size(); ++position) {
     for (const CompiledFailureMode& mode : components[position]->failure_modes) {
-      if (mode.capacity_factor >= 1.0) continue;
+      if (!mode.only_degrades()) continue;
       const SignalId signal = model_.failure_modes[index(mode.id)].not_failed_signal;
       if (signal == kNone<SignalId>)
         result.modes_without_signal.emplace_back(mode.id, watched.size());

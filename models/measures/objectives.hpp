@@ -125,13 +125,14 @@ enum class ViolationKind : std::uint8_t {
   availability,
   requests,
   rto,
-  // The next two values count over all services, and are stored in the summary of service 0.
+  // The next values count over all services, and are stored in the summary of service 0.
   requests_any_service,
   runs_checked,  ///< counts the runs in which each service's violations were counted
-  /// The availability objective was met by time, but violated by the share of failed requests.
-  availability_by_requests,
-  availability_by_requests_any,  ///< over all services; in service 0's summary
-  availability_any_service,      ///< likewise; counted only for SLO windows
+  // These are counted only for years and SLO windows. Stores hold the values.
+  availability_any_service = 7,
+  rto_any_service,
+  rpo_writes,
+  rpo_time,
 };
 
 }  // namespace nines

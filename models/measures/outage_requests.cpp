@@ -23,22 +23,29 @@ void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
   requests.since_s = t_s;
   const ServiceStateMetrics& rates = requests.rates;
   if (!(elapsed_s > 0) || !(rates.offered_per_s > 0)) return;
+  const double from_s = t_s - elapsed_s;
+  const double share = rates.failed_share();
+  RunBreakdown& breakdown = breakdowns_[service];
+  if (share > 0 && outage_states_[service].up && services_[service].counts_partial_outages) {
+    add_downtime(service, from_s, t_s, share);
+    for (const FailedShare::Part& part : breakdown.failed_share.parts())
+      breakdown.partial_downtime_by_root_fault[part.root_fault] += part.share * elapsed_s;
+  }
+  if (!services_[service].has_workload) return;
   requests.offered += rates.offered_per_s * elapsed_s;
   requests.stale += rates.stale_per_s * elapsed_s;
-  const double failed_per_s = rates.offered_per_s - rates.served_per_s;
-  if (slo_windows_) {
-    slo_windows_->add_requests(
-        service, t_s - elapsed_s, t_s,
-        {rates.offered_per_s, std::max(0.0, failed_per_s), rates.available > 0});
-  }
-  if (options_.objectives.service_hours && services_[service].failed_requests_count_against_slo) {
-    const double in_hours_s = time_in_service_hours_s(t_s - elapsed_s, t_s);
-    requests.offered_in_hours += rates.offered_per_s * in_hours_s;
-    requests.failed_in_hours += std::max(0.0, failed_per_s) * in_hours_s;
+  const double failed_per_s = share > 0 ? rates.offered_per_s - rates.served_per_s : 0.0;
+  if (slo_windows_)
+    slo_windows_->add_requests(service, from_s, t_s, rates.offered_per_s, failed_per_s);
+  if (options_.years.are_several()) {
+    breakdown.by_year.add(options_.years, YearlyTotals::offered, from_s, t_s, rates.offered_per_s);
+    breakdown.by_year.add(options_.years, YearlyTotals::failed, from_s, t_s, failed_per_s);
   }
   if (failed_per_s > 0) {
     requests.failed += failed_per_s * elapsed_s;
-    breakdowns_[service].failed_requests_by_cause[requests.cause] += failed_per_s * elapsed_s;
+    for (const FailedShare::Part& part : breakdown.failed_share.parts())
+      breakdown.failed_requests_by_cause[part.root_fault] +=
+          part.share * rates.offered_per_s * elapsed_s;
     if (rates.available > 0) requests.degraded_s += elapsed_s;
   }
   if (std::isinf(rates.mean_response_s)) {
@@ -57,14 +64,35 @@ void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
   }
 }
 
-void OutageObserver::add_failed_requests_in_service_hours(std::size_t service, double until_s) {
-  const RequestRatesAndTotals& requests = request_states_[service];
-  const double failed_s = requests.failed_in_hours / requests.offered_in_hours *
-                          time_in_service_hours_s(measurement_start_s_, until_s);
-  const double excess_s = failed_s - outage_states_[service].service_hours_downtime_s;
-  if (excess_s > 0)
-    summary_->services[service].extra_measure_sums[kFailedRequestsInServiceHours][0].add(excess_s,
-                                                                                         0.0);
+/// Requests that are cut off in flight count as failing over the next second.
+void OutageObserver::add_in_flight_failures(double t_s, std::uint32_t service, std::uint32_t cause,
+                                            double count) {
+  RequestRatesAndTotals& requests = request_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
+  requests.failed += count;
+  requests.has_in_flight_failures = true;
+  breakdown.failed_requests_by_cause[cause] += count;
+  breakdown.by_year.add(options_.years, YearlyTotals::failed, t_s, t_s + 1.0, count);
+  if (slo_windows_) slo_windows_->add_requests(service, t_s, t_s + 1.0, 0.0, count);
+  const double downtime_s = count / requests.rates.offered_per_s;
+  if (!services_[service].counts_partial_outages || !std::isnormal(downtime_s)) return;
+  add_downtime(service, t_s, t_s + 1.0, downtime_s);
+  if (!options_.only_totals) breakdown.partial_downtime_by_root_fault[cause] += downtime_s;
+}
+
+void OutageObserver::update_impairment(const ObserverRunView& snapshot, std::size_t service) {
+  const std::optional<double>& rto_s = objectives_[service].rto_s;
+  if (!rto_s || !services_[service].counts_partial_outages) return;
+  RequestRatesAndTotals& requests = request_states_[service];
+  const double t_s = snapshot.time_s;
+  const auto length_s =
+      requests.impairment.update(t_s, is_impaired(services_[service], snapshot.state));
+  if (length_s && *length_s > *rto_s && requests.is_impairment_covered)
+    mark_over_rto(service, t_s - *length_s);
+  if (requests.impairment.since_s() == t_s) {
+    requests.is_impairment_covered =
+        covered_events_.contains(breakdowns_[service].failed_share.largest_cause());
+  }
 }
 
 void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) {
@@ -75,15 +103,8 @@ void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measur
   for (const std::uint32_t i : services_with_in_flight_failures_) {
     for (const CompiledService::InFlightFailures& failures : services_[i].in_flight_failures) {
       if (failures.requests != measure) continue;
-      RequestRatesAndTotals& requests = request_states_[i];
       const EventSourceId cause = model_.event_source(failures.maintenance_timer);
-      requests.failed += amount;
-      breakdowns_[i].failed_requests_by_cause[static_cast<std::uint32_t>(cause)] += amount;
-      requests.has_in_flight_failures = true;
-      // SLOs count these requests as failing over the next second.
-      const double t_s = snapshot.time_s;
-      requests.failed_in_hours += amount * time_in_service_hours_s(t_s, t_s + 1.0);
-      if (slo_windows_) slo_windows_->add_requests(i, t_s, t_s + 1.0, {0.0, amount, true});
+      add_in_flight_failures(snapshot.time_s, i, static_cast<std::uint32_t>(cause), amount);
     }
   }
 }
@@ -115,26 +136,24 @@ void OutageObserver::update_request_rates(const ObserverRunView& snapshot, std::
   requests.rates.write(old_numbers.data());
   if (std::equal(old_numbers.begin(), old_numbers.end(), service_numbers)) return;
   if (in_measurement_window_) accumulate_requests(snapshot.time_s, service);
-  const auto is_failing = [](const ServiceStateMetrics& rates) {
-    return rates.offered_per_s > rates.served_per_s;
-  };
   const ServiceStateMetrics old_rates =
       std::exchange(requests.rates, ServiceStateMetrics::read(service_numbers));
   DCHECK(std::fabs(2.0 * requests.rates.served_per_s - requests.rates.offered_per_s) <=
              (1.0 + 1e-6) * requests.rates.offered_per_s,
          "{} serves {} of {} requests a second", services_[service].name,
          requests.rates.served_per_s, requests.rates.offered_per_s);
-  if (!options_.only_totals && !is_failing(old_rates) && is_failing(requests.rates)) {
-    requests.cause =
-        cause_finder_.find_cause(snapshot, service, static_cast<std::uint32_t>(snapshot.root_cause),
-                                 RootCauseFinder::AttributedImpact::failed_requests);
+  if (!options_.only_totals || objectives_[service].rto_s) {
+    breakdowns_[service].failed_share.update(snapshot, service, requests.rates.failed_share(),
+                                             cause_finder_);
   }
+  if (in_measurement_window_) update_impairment(snapshot, service);
   if (requests.rates.response_distribution_id != old_rates.response_distribution_id)
     requests.weights = nullptr;
 }
 
 void OutageObserver::flush_request_totals(double t_s, std::uint32_t i) {
   accumulate_requests(t_s, i);
+  if (!services_[i].has_workload) return;
   RequestRatesAndTotals& requests = request_states_[i];
   // A long request may be cut off by several tasks or in several tiers, but it fails only once.
   if (requests.has_in_flight_failures && requests.failed > requests.offered) {

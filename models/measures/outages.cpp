@@ -13,6 +13,8 @@ namespace {
 
 // Keys of `extra_measure_sums` as strings, so that a look-up does not allocate.
 const std::string kDowntimeByCategoryKey = kDowntimeByCategory;
+const std::string kOutageLengthsKey = kOutageLengths;
+const std::string kFullOutagesKey = kFullOutages;
 const std::string kDowntimeByCrewPhaseKey = kDowntimeByCrewPhase;
 
 }  // namespace
@@ -39,8 +41,7 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       last_outage_cause_(services.size(), kNoCause),
       cut_finder_(model, services),
       cause_finder_(model, services, cut_finder_),
-      availability_violations_(options_.slo_period_s),
-      rto_violations_(options_.slo_period_s),
+      violated_years_(options_.years),
       covered_events_(std::move(covered_events)),
       is_outage_covered_(services.size(), true),
       last_run_costed_downtime_s_(services.size(), 0.0) {
@@ -77,10 +78,7 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       (top_level_service_count_ > 1 || !options_.objectives.overrides.empty() ||
        options_.objectives.defaults.min_served_share);
   if (options_.objectives.window_s && !options_.until_first_outage) {
-    std::vector<SloWindows::Service> targets;
-    for (std::size_t i = 0; i < services.size(); ++i)
-      targets.push_back({objectives_[i], services[i].failed_requests_count_against_slo});
-    slo_windows_.emplace(*options_.objectives.window_s, std::move(targets),
+    slo_windows_.emplace(*options_.objectives.window_s, objectives_,
                          options_.objectives.service_hours);
   }
   take_summary();
@@ -104,7 +102,10 @@ void OutageObserver::on_run_begin(const ObserverRunView& snapshot) {
   is_following_instants_ = false;  // the engine resets `instant_end_subscriber_count` for each run
   forget_down_services(snapshot);
   std::ranges::fill(last_outage_cause_, kNoCause);
-  for (const std::uint32_t i : services_with_load_) request_states_[i] = {};
+  for (const std::uint32_t i : services_with_load_) {
+    request_states_[i] = {};
+    breakdowns_[i].failed_share.reset();
+  }
 }
 
 void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32_t run) {
@@ -112,14 +113,13 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
   in_measurement_window_ = true;
   services_over_rto_.clear();
   for (auto& [service, losses] : permanent_losses_) losses = {};
-  open_outage_starts_s_.clear();
+  open_outages_.clear();
   measurement_start_s_ = snapshot.time_s;
-  availability_violations_.start_run(measurement_start_s_);
-  rto_violations_.start_run(measurement_start_s_);
   if (slo_windows_) slo_windows_->start_run(measurement_start_s_);
   outage_free_service_count_ = top_level_service_count_;
   for (const std::uint32_t i : services_with_downtime_) {
     outage_states_[i] = OutageState{};
+    breakdowns_[i].by_year.clear();
   }
   services_with_downtime_.clear();
   forget_down_services(snapshot);
@@ -127,9 +127,10 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
     RequestRatesAndTotals fresh;
     fresh.rates = request_states_[i].rates;
     fresh.since_s = snapshot.time_s;
-    fresh.cause = request_states_[i].cause;
     request_states_[i] = fresh;
     breakdowns_[i].failed_requests_by_cause.clear();
+    breakdowns_[i].by_year.clear();
+    update_impairment(snapshot, i);
   }
   for (const std::uint32_t i : recorded_services_) {
     if (!snapshot.state.value(services_[i].available)) {
@@ -157,7 +158,7 @@ void OutageObserver::mark_had_downtime(std::size_t service) {
   breakdown.downtime_by_cut_set.clear();
   breakdown.downtime_by_crew_phase.clear();
   breakdown.downtime_by_cause.clear();
-  breakdown.downtime_by_period_s.clear();
+  breakdown.partial_downtime_by_root_fault.clear();
   breakdown.was_down_at.assign(options_.point_availability_times_s.size(), false);
   services_with_downtime_.push_back(static_cast<std::uint32_t>(service));
 }
@@ -197,7 +198,6 @@ void OutageObserver::begin_attribution(const ObserverRunView& snapshot, std::siz
   OutageState& outage = outage_states_[service];
   RunBreakdown& breakdown = breakdowns_[service];
   follow_instants(snapshot);
-  outage.cause_since_s = snapshot.time_s;
   outage.crew_phase = 0;
   outage.crew_phase_since_s = snapshot.time_s;
   if (!services_[service].crew_jobs.empty()) {
@@ -205,34 +205,46 @@ void OutageObserver::begin_attribution(const ObserverRunView& snapshot, std::siz
     update_crew_phase(snapshot, service);
   }
   breakdown.cut_sets.begin_outage(snapshot.time_s);
-  breakdown.cut_sets.update(cut_finder_, service, snapshot, breakdown.downtime_by_cut_set,
-                            outage.share_down);
+  breakdown.cut_sets.update(cause_finder_, service, snapshot, account_of(service));
+}
+
+CutSetTracker::Account OutageObserver::account_of(std::size_t service) {
+  return {breakdowns_[service].downtime_by_cut_set, breakdowns_[service].downtime_by_cause,
+          outage_states_[service].cause, outage_states_[service].share_down};
 }
 
 void OutageObserver::accumulate_attribution(double t_s, std::size_t service) {
   OutageState& outage = outage_states_[service];
   RunBreakdown& breakdown = breakdowns_[service];
   const double share = outage.share_down;
-  breakdown.downtime_by_cause[outage.cause] +=
-      share * (t_s - std::exchange(outage.cause_since_s, t_s));
-  breakdown.cut_sets.accumulate_downtime(t_s, breakdown.downtime_by_cut_set, share);
+  breakdown.cut_sets.accumulate_downtime(t_s, account_of(service));
   const double in_phase_s = t_s - std::exchange(outage.crew_phase_since_s, t_s);
   if (outage.crew_phase != 0)
     breakdown.downtime_by_crew_phase[outage.crew_phase] += share * in_phase_s;
 }
 
-/// Adds the time since `share_down` was set.
+void OutageObserver::add_downtime(std::size_t service, double from_s, double to_s, double share) {
+  mark_had_downtime(service);
+  OutageState& outage = outage_states_[service];
+  const ServiceHours* const hours = options_.objectives.service_hours.get();
+  outage.downtime_s += share * (to_s - from_s);
+  if (hours != nullptr)
+    outage.service_hours_downtime_s += share * hours->time_in_service_hours_s(from_s, to_s);
+  if (const auto& priced = services_[service].downtime_cost_hours)
+    outage.priced_down_s += share * priced->time_in_service_hours_s(from_s, to_s);
+  if (options_.years.are_several())
+    breakdowns_[service].by_year.add_downtime(options_.years, from_s, to_s, share, hours);
+  if (slo_windows_) slo_windows_->add_outage(service, from_s, to_s, share);
+}
+
+/// Adds the time of a full outage since `share_down` was set.
 void OutageObserver::accumulate_downtime(double t_s, std::size_t service) {
   OutageState& outage = outage_states_[service];
   const double from_s = outage.share_since_s;
   const double share = outage.share_down;
-  outage.downtime_s += share * (t_s - from_s);
-  if (options_.objectives.service_hours)
-    outage.service_hours_downtime_s += share * time_in_service_hours_s(from_s, t_s);
-  if (const auto& priced = services_[service].downtime_cost_hours)
-    outage.priced_down_s += share * priced->time_in_service_hours_s(from_s, t_s);
-  if (availability_violations_.is_enabled()) add_downtime_to_periods(service, t_s);
-  if (slo_windows_) slo_windows_->add_outage(service, from_s, t_s, share);
+  add_downtime(service, from_s, t_s, share);
+  outage.full_downtime_s += share * (t_s - from_s);
+  if (outage.outage_counted) outage.outage_lengths_s += share * (t_s - from_s);
   if (!options_.only_totals) accumulate_attribution(t_s, service);
   for (std::size_t k = 0; k < options_.point_availability_times_s.size(); ++k) {
     const double at_s = measurement_start_s_ + options_.point_availability_times_s[k];
@@ -252,18 +264,21 @@ void OutageObserver::update_share_down(const ObserverRunView& snapshot, std::siz
   outage.share_down = share;
 }
 
-void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) {
+void OutageObserver::end_outage(double t_s, std::size_t service) {
   OutageState& outage = outage_states_[service];
-  const double length_s = t_s - outage.since_s;
   accumulate_downtime(t_s, service);
-  if (outage.outage_counted) {
-    if (!options_.only_totals)
-      summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
-    outage.longest_outage_s = std::max(outage.longest_outage_s, length_s);
-    if (exceeds_rto(service, length_s)) mark_over_rto(service, outage.since_s);
-  }
   outage.up = true;
   outage.since_s = t_s;
+}
+
+void OutageObserver::record_outage_length(std::size_t service, double since_s, double until_s,
+                                          bool censored) {
+  OutageState& outage = outage_states_[service];
+  const double length_s = until_s - since_s;
+  if (!options_.only_totals)
+    summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
+  outage.longest_outage_s = std::max(outage.longest_outage_s, length_s);
+  if (exceeds_rto(service, length_s)) mark_over_rto(service, since_s);
 }
 
 void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool value,
@@ -277,19 +292,18 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
         cause_finder_.find_cause(snapshot, i, static_cast<std::uint32_t>(origin),
                                  RootCauseFinder::AttributedImpact::outage_start);
   }
-  if (!in_measurement_window_) {
-    const auto it = open_outage_starts_s_.find(i);
-    if (value && it != open_outage_starts_s_.end()) {
-      if (exceeds_rto(i, snapshot.time_s - it->second)) mark_over_rto(i, it->second);
-      open_outage_starts_s_.erase(it);
-    }
-    return;
+  if (!in_measurement_window_) return;
+  if (services_[i].has_load) {
+    accumulate_requests(snapshot.time_s, i);
+    update_impairment(snapshot, i);
   }
   if (!value) {
     begin_outage(snapshot, i, last_outage_cause_[i], true);
     return;
   }
-  end_outage(snapshot.time_s, i, false);
+  if (outage_states_[i].outage_counted)
+    record_outage_length(i, outage_states_[i].since_s, snapshot.time_s, false);
+  end_outage(snapshot.time_s, i);
   const std::size_t position = outage_states_[i].down_position;
   down_services_[position] = down_services_.back();
   outage_states_[down_services_.back()].down_position = position;
@@ -356,10 +370,8 @@ void OutageObserver::update_outage_cause(const ObserverRunView& snapshot, std::s
   const std::uint32_t cause = cause_finder_.find_cause(
       snapshot, service, outage.cause, RootCauseFinder::AttributedImpact::ongoing_outage);
   if (cause == outage.cause) return;
-  breakdowns_[service].downtime_by_cause[outage.cause] +=
-      outage.share_down * (snapshot.time_s - outage.cause_since_s);
+  breakdowns_[service].cut_sets.accumulate_downtime(snapshot.time_s, account_of(service));
   outage.cause = cause;
-  outage.cause_since_s = snapshot.time_s;
 }
 
 void OutageObserver::on_instant_end(const ObserverRunView& snapshot) {
@@ -377,33 +389,48 @@ void OutageObserver::on_instant_end(const ObserverRunView& snapshot) {
   for (const std::size_t service :
        is_list_complete ? services_with_new_cut_sets_ : down_services_) {
     if (outage_states_[service].up) continue;
-    RunBreakdown& breakdown = breakdowns_[service];
-    breakdown.cut_sets.update(cut_finder_, service, snapshot, breakdown.downtime_by_cut_set,
-                              outage_states_[service].share_down);
+    breakdowns_[service].cut_sets.update(cause_finder_, service, snapshot, account_of(service));
   }
   for (const std::size_t service : down_services_with_crew_) update_crew_phase(snapshot, service);
 }
 
-double OutageObserver::latest_open_outage_rto_deadline_s() const {
-  double deadline_s = 0.0;
-  for (const auto& [service, since_s] : open_outage_starts_s_) {
-    deadline_s = std::max(deadline_s, since_s + objectives_[service].rto_s.value_or(0.0));
+void OutageObserver::note_open_outages(double t_s) {
+  for (const std::size_t i : down_services_) {
+    const OutageState& outage = outage_states_[i];
+    if (!outage.outage_counted) continue;
+    open_outages_.push_back({.service = i,
+                             .since_s = outage.since_s,
+                             .rto_s = objectives_[i].rto_s.value_or(0.0),
+                             .until_s = t_s});
   }
-  return deadline_s;
+  for (const std::uint32_t i : services_with_load_) {
+    const RequestRatesAndTotals& requests = request_states_[i];
+    if (!requests.impairment.since_s() || !requests.is_impairment_covered) continue;
+    open_outages_.push_back({i, *requests.impairment.since_s(),
+                             std::max(*objectives_[i].rto_s, kLastingOutage_s), true, t_s});
+  }
 }
 
 void OutageObserver::on_run_end(const ObserverRunView& snapshot) {
   if (in_measurement_window_) stop_counting(snapshot);
-  // An outage that is still open at its deadline has exceeded the RTO.
-  for (const auto& [service, since_s] : open_outage_starts_s_) {
-    if (exceeds_rto(service, snapshot.time_s - since_s)) mark_over_rto(service, since_s);
+  for (const OpenOutage& outage : open_outages_) {
+    if (!outage.is_impairment) {
+      record_outage_length(outage.service, outage.since_s, outage.until_s, outage.is_censored);
+      outage_states_[outage.service].outage_lengths_s += outage.later_downtime_s;
+    } else if (outage.until_s - outage.since_s > outage.rto_s) {
+      mark_over_rto(outage.service, outage.since_s);
+    }
+  }
+  for (const std::uint32_t i : services_with_downtime_) {
+    const OutageState& outage = outage_states_[i];
+    if (outage.outages == 0) continue;
+    summary_->services[i].extra_measure_sums[kOutageLengthsKey][0].add(outage.outage_lengths_s,
+                                                                       outage.average_outages);
   }
   summary_->runs_missing_rto += services_over_rto_.empty() ? 0 : 1;
   for (const std::size_t service : services_over_rto_) count_violation(service, ViolationKind::rto);
-  if (!services_.empty()) {
-    rto_violations_.flush_count_into(ObjectiveKind::rto,
-                                     summary_->services.front().extra_measure_sums);
-  }
+  violated_years_.flush_into(summary_->services);
+  if (options_.record_each_run) append_run_outcomes(*summary_);
 }
 
 /// Returns the time in [from_s, to_s] that counts against the availability objective.
@@ -429,7 +456,8 @@ bool OutageObserver::exceeds_rto(std::size_t service, double outage_s) const {
 }
 
 void OutageObserver::mark_over_rto(std::size_t service, double outage_start_s) {
-  rto_violations_.add_violation_at(outage_start_s);
+  violated_years_.add(service, ViolationKind::rto, outage_start_s);
+  violated_years_.add(0, ViolationKind::rto_any_service, outage_start_s);
   if (std::ranges::count(services_over_rto_, service) == 0) services_over_rto_.push_back(service);
 }
 
@@ -464,73 +492,59 @@ void OutageObserver::check_served_share_objectives() {
 
 void OutageObserver::record_breached_windows(double horizon_s) {
   const std::size_t window_count = whole_window_count(horizon_s, *options_.objectives.window_s);
-  for (const auto& [service, kind, windows] : slo_windows_->count_breaches(window_count)) {
-    summary_->services[service]
-        .extra_measure_sums[kBreachedWindows][static_cast<std::uint32_t>(kind)]
-        .add(static_cast<double>(windows), static_cast<double>(window_count));
+  const auto record = [&](std::size_t year, std::size_t first, std::size_t end) {
+    for (const auto& [service, kind, windows] : slo_windows_->count_breaches(first, end)) {
+      summary_->services[service]
+          .extra_measure_sums[kBreachedWindows][violation_key(kind, year)]
+          .add(static_cast<double>(windows), static_cast<double>(end - first));
+    }
+  };
+  record(kAllYears, 0, window_count);
+  // A window belongs to the year in which it ends.
+  const Years& years = options_.years;
+  for (std::size_t year = 0; years.are_several() && year < years.count; ++year) {
+    record(year, whole_window_count(years.start_s(year), *options_.objectives.window_s),
+           whole_window_count(years.start_s(year + 1), *options_.objectives.window_s));
   }
   for (std::size_t s = 0; s < services_.size(); ++s)
     slo_windows_->add_downtimes_to(summary_->services[s].downtime_per_window_s, s, window_count);
 }
 
-/// Returns whether any service met its availability objective by time, but failed a larger share of
-/// requests than that objective allows.
-bool OutageObserver::violates_slo_only_by_failed_requests(double until_s) {
-  bool any = false;
-  for (const std::uint32_t i : services_with_load_) {
-    const RequestRatesAndTotals& requests = request_states_[i];
-    const std::optional<double>& target = objectives_[i].availability;
-    const bool fails_while_up = requests.degraded_s > 0 || requests.has_in_flight_failures;
-    if (!target || !services_[i].failed_requests_count_against_slo || !fails_while_up) continue;
-    const double offered =
-        options_.objectives.service_hours ? requests.offered_in_hours : requests.offered;
-    const double failed =
-        options_.objectives.service_hours ? requests.failed_in_hours : requests.failed;
-    if (options_.objectives.service_hours) add_failed_requests_in_service_hours(i, until_s);
-    if (failed <= error_budget_of(*target, offered) || !meets_availability(i, until_s)) continue;
-    count_violation(i, ViolationKind::availability_by_requests);
-    any = true;
-  }
-  return any;
-}
-
-/// Splits the current outage over the periods that it overlaps.
-void OutageObserver::add_downtime_to_periods(std::size_t service, double until_s) {
-  const OutageState& outage = outage_states_[service];
-  RunBreakdown& breakdown = breakdowns_[service];
-  const std::size_t last = availability_violations_.period_at(until_s);
-  if (breakdown.downtime_by_period_s.size() <= last)
-    breakdown.downtime_by_period_s.resize(last + 1);
-  for (std::size_t period = availability_violations_.period_at(outage.share_since_s);
-       period <= last; ++period) {
-    const double from_s =
-        std::max(outage.share_since_s, availability_violations_.period_start_s(period));
-    const double to_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
-    if (to_s > from_s) {
-      breakdown.downtime_by_period_s[period] +=
-          outage.share_down * time_in_service_hours_s(from_s, to_s);
-    }
-  }
-}
-
-void OutageObserver::check_availability_per_period(std::size_t service, double until_s) {
-  const RunBreakdown& breakdown = breakdowns_[service];
-  const std::optional<double>& target = objectives_[service].availability;
-  if (!target) return;
-  for (std::size_t period = 0; period < breakdown.downtime_by_period_s.size(); ++period) {
-    const double end_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
-    const double elapsed_s =
-        time_in_service_hours_s(availability_violations_.period_start_s(period), end_s);
-    if (breakdown.downtime_by_period_s[period] > error_budget_of(*target, elapsed_s)) {
-      availability_violations_.add_violation(period);
-    }
+/// Adds the yearly totals of the run to the summary, and notes the years that violate an SLO.
+void OutageObserver::check_years(std::size_t service) {
+  using enum ViolationKind;
+  const YearlyTotals& totals = breakdowns_[service].by_year;
+  const ServiceObjectives& slos = objectives_[service];
+  const Years& years = options_.years;
+  totals.add_to(summary_->services[service].extra_measure_sums);
+  for (std::size_t year = 0; year < years.count; ++year) {
+    const double start_s = years.start_s(year);
+    const auto check = [&](std::optional<double> slo, double lost, double total, ViolationKind own,
+                           ViolationKind any) {
+      if (!slo || lost <= error_budget_of(*slo, total)) return;
+      violated_years_.add(service, own, start_s + 1.0);
+      violated_years_.add(0, any, start_s + 1.0);
+    };
+    check(slos.availability,
+          totals.get(options_.objectives.service_hours ? YearlyTotals::downtime_in_service_hours
+                                                       : YearlyTotals::downtime,
+                     year),
+          time_in_service_hours_s(start_s, years.start_s(year + 1)), availability,
+          availability_any_service);
+    check(slos.min_served_share, totals.get(YearlyTotals::failed, year),
+          totals.get(YearlyTotals::offered, year), requests, requests_any_service);
   }
 }
 
 void OutageObserver::add_downtime_breakdown(std::size_t service) {
   const OutageState& outage = outage_states_[service];
-  const RunBreakdown& breakdown = breakdowns_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
   ServiceSummary& sums = summary_->services[service];
+  for (const auto& [root_fault, down_s] : breakdown.partial_downtime_by_root_fault) {
+    if (options_.only_totals) break;
+    breakdown.downtime_by_cause[root_fault] += down_s;
+    breakdown.downtime_by_cut_set[cut_set_of_partial_outage(model_, root_fault)] += down_s;
+  }
   cause_finder_.split_by_root_fault(breakdown.downtime_by_cause, by_root_fault_);
   by_category_.clear();
   for (const auto& [cause, down_s] : by_root_fault_) {
@@ -589,16 +603,10 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
   ++summary.runs_by_statistical_batch[run_index_ % DurationsWithCensoring::kRunGroupCount];
   summary.total_simulated_s += horizon_s;
   bool availability_met = true;
-  for (const std::size_t i : down_services_) {
-    const OutageState& outage = outage_states_[i];
-    if (objectives_[i].rto_s && outage.outage_counted &&
-        !exceeds_rto(i, snapshot.time_s - outage.since_s)) {
-      open_outage_starts_s_[i] = outage.since_s;
-    }
-    end_outage(snapshot.time_s, i, true);
-  }
-  forget_down_services(snapshot);
   for (const std::uint32_t i : services_with_load_) flush_request_totals(snapshot.time_s, i);
+  note_open_outages(snapshot.time_s);
+  for (const std::size_t i : down_services_) end_outage(snapshot.time_s, i);
+  forget_down_services(snapshot);
   for (const auto& [service, losses] : permanent_losses_) {
     if (losses.instants == 0) continue;
     summary.services[service].extra_measure_sums[kPermanentLossInstants][0].add(losses.instants,
@@ -614,6 +622,11 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
     last_run_costed_downtime_s_[i] =
         services_[i].downtime_cost_hours ? outage.priced_down_s : outage.downtime_s;
     add_run_outage_statistics(snapshot, run_index_, outage, sums);
+    if (services_[i].counts_partial_outages) {
+      BivariateRunSums& full = sums.extra_measure_sums[kFullOutagesKey][0];
+      if (outage.full_downtime_s + outage.average_outages > 0)
+        full.add(outage.full_downtime_s, outage.average_outages);
+    }
     add_downtime_breakdown(i);
     if (services_[i].parent_service_index) continue;  // sub-services have no objectives
     if (outage.service_hours_downtime_s > 0) {
@@ -624,18 +637,12 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
       availability_met = false;
       count_violation(i, ViolationKind::availability);
     }
-    check_availability_per_period(i, snapshot.time_s);
   }
   summary.runs_missing_availability_slo += availability_met ? 0 : 1;
-  if (violates_slo_only_by_failed_requests(snapshot.time_s) && availability_met) {
-    const auto violation = static_cast<std::uint32_t>(ViolationKind::availability_by_requests_any);
-    summary.services.front().extra_measure_sums[kViolatingRuns][violation].add(1.0, 0.0);
+  if (!options_.years.are_several()) return;
+  for (const std::uint32_t i : recorded_services_) {
+    if (!services_[i].parent_service_index) check_years(i);
   }
-  if (!services_.empty()) {
-    availability_violations_.flush_count_into(ObjectiveKind::availability,
-                                              summary.services.front().extra_measure_sums);
-  }
-  if (options_.record_each_run) append_run_outcomes(summary);
 }
 
 void OutageObserver::append_run_outcomes(RunsSummary& summary) const {

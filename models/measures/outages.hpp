@@ -21,10 +21,12 @@
 #include "models/measures/costs.hpp"
 #include "models/measures/cut_finder.hpp"
 #include "models/measures/cut_set_tracker.hpp"
+#include "models/measures/failed_share.hpp"
 #include "models/measures/objectives.hpp"
-#include "models/measures/period_violations.hpp"
+#include "models/measures/open_outages.hpp"
 #include "models/measures/service_hours.hpp"
 #include "models/measures/slo_windows.hpp"
+#include "models/measures/years.hpp"
 
 namespace nines {
 
@@ -34,8 +36,7 @@ struct MeasureOptions {
   Objectives objectives = {};
   bool until_first_outage = false;  ///< a run ends when every service has had an outage
   bool record_each_run = false;     ///< fill `RunsSummary::outcomes`
-  /// If above 0, also count the periods of this length in which each objective is violated.
-  double slo_period_s = 0.0;
+  Years years = {};                 ///< set by the workers, from the campaign
   /// If true, leave out what only explains the totals and objectives: causes, cut sets, state
   /// measures, and the distributions of outage durations and of the times between outages.
   bool only_totals = false;
@@ -64,6 +65,13 @@ inline constexpr const char* kDowntimeByCategory = "downtime_by_origin";
 /// Key in `extra_measure_sums`: downtime within a service's `downtime_cost_hours`, if it has any.
 inline constexpr const char* kPricedDowntime = "priced_downtime";
 
+/// Key in `extra_measure_sums`, for a service that counts partial outages. x: the downtime in full
+/// outages; y: their number.
+inline constexpr const char* kFullOutages = "full_outages";
+/// Key in `extra_measure_sums`. x: the whole length of the outages that began in the run; y: their
+/// number.
+inline constexpr const char* kOutageLengths = "outage_lengths";
+
 /// Key in `extra_measure_sums`: downtime spent waiting for an on-call crew, by incident phase.
 inline constexpr const char* kDowntimeByCrewPhase = "downtime_by_work";
 /// Returns the `IncidentPhase` of the crew job that an outage with `cause` is waiting for, or 0 if
@@ -83,7 +91,7 @@ struct ServiceSummary {
   /// Of the SLO windows with downtime in service hours. Only charts need it, so it is not stored.
   QuantileSketch downtime_per_window_s;
   std::map<std::uint64_t, std::uint64_t> runs_by_outage_count;
-  DurationsWithCensoring outage_durations_s;  ///< censored at the horizon
+  DurationsWithCensoring outage_durations_s;  ///< see open_outages.hpp
   DurationsWithCensoring between_outages_s;  ///< from the end of an outage to the start of the next
   DurationsWithCensoring times_to_first_outage_s;  ///< measured from the start of the run
   BivariateRunSums
@@ -106,6 +114,15 @@ struct ServiceSummary {
   KeyedSums extra_measure_sums;            ///< measures that have no field of their own
   /// Assumed length of an outage that no run observed; nullopt: the longest repair time.
   std::optional<double> assumed_unobserved_outage_s;
+
+  /// Returns the sums under `kFullOutages` or `kOutageLengths`.
+  BivariateRunSums outage_sums(const char* key) const {
+    return extra_measure_sums.contains(key) ? sums_for_key(extra_measure_sums, key)
+                                            : downtime_and_outage_sums;
+  }
+  bool has_partial_downtime() const {
+    return downtime_and_outage_sums.x > (1 + 1e-9) * outage_sums(kFullOutages).x;
+  }
 
   /// Lists the fields, for merging and serialisation. A new field needs a new
   /// `kSummaryFormatVersion`, and a step in the migration of stores.
@@ -205,8 +222,6 @@ struct RunsSummary final : BlockSummary {
 /// Key in `extra_measure_sums`. `x` counts the instants at which a service lost data for good, and
 /// `y` the groups that lost it.
 inline constexpr const char* kPermanentLossInstants = "permanent_loss_instants";
-/// Likewise: the time in service hours that failed requests equal, beyond the downtime.
-inline constexpr const char* kFailedRequestsInServiceHours = "failed_requests_in_service_hours";
 
 /// Records the outages and failed requests of all services, over many runs.
 class OutageObserver final : public Observer {
@@ -216,11 +231,10 @@ class OutageObserver final : public Observer {
 
   /// Call at the start of a run, or at the end of its warm-up.
   void start_counting(const ObserverRunView& snapshot, std::uint32_t run);
-  /// Call at the horizon. The run may continue afterwards, but only to decide whether an outage in
-  /// progress meets the recovery time objective (RTO).
+  /// Call at the horizon. The run may continue afterwards, but only to find out how long the
+  /// `open_outages` last.
   void stop_counting(const ObserverRunView& snapshot);
-  /// Returns the time by which all outages open at the horizon exceed their RTO; 0 if none is open.
-  double latest_open_outage_rto_deadline_s() const;
+  std::span<OpenOutage> open_outages() { return open_outages_; }
   /// Returns the downtime that has a cost in the last finished run, by service.
   const std::vector<double>& last_run_costed_downtime_s() const {
     return last_run_costed_downtime_s_;
@@ -255,13 +269,14 @@ class OutageObserver final : public Observer {
     double share_since_s = 0.0;
     double average_outages = 0.0;  ///< `outages`, or for a fleet those of the average guest
     double downtime_s = 0.0;
+    double full_downtime_s = 0.0;           ///< the part of `downtime_s` in which `up` was false
+    double outage_lengths_s = 0.0;          ///< see `kOutageLengths`
     double service_hours_downtime_s = 0.0;  ///< the part of `downtime_s` in service hours
     double priced_down_s = 0.0;  ///< the part of `downtime_s` in hours in which it has a cost
     double longest_outage_s = 0.0;
     std::uint64_t outages = 0;
     std::size_t down_position = 0;  ///< in `down_services_`, unless `up`
     std::uint32_t cause = 0;        ///< a cause id from `RootCauseFinder`
-    double cause_since_s = 0.0;
     double first_outage_s = -1.0;
     std::uint32_t crew_phase = 0;  ///< an `IncidentPhase`; 0: not waiting for a crew
     double crew_phase_since_s = 0.0;
@@ -273,19 +288,20 @@ class OutageObserver final : public Observer {
     AmountsById downtime_by_crew_phase;
     AmountsById downtime_by_cause;
     AmountsById failed_requests_by_cause;
-    std::vector<double> downtime_by_period_s;  ///< empty if `slo_period_s` is 0
+    AmountsById partial_downtime_by_root_fault;
+    YearlyTotals by_year;
+    FailedShare failed_share;  ///< not kept with `only_totals`, unless there is an RTO
     std::vector<bool> was_down_at;
   };
   /// The current request rates of a service, and its request totals in this run.
   struct RequestRatesAndTotals {
     ServiceStateMetrics rates;
     double since_s = 0.0;
-    std::uint32_t cause = kNoCause;  ///< why requests are failing
+    ImpairmentClock impairment;  ///< runs only if there is an RTO
+    bool is_impairment_covered = false;
     double offered = 0.0;
     double failed = 0.0;
     bool has_in_flight_failures = false;
-    double offered_in_hours = 0.0;  ///< within service hours, if the objective has any
-    double failed_in_hours = 0.0;
     double stale = 0.0;
     double degraded_s = 0.0;
     double responses = 0.0;  ///< requests that have a response time
@@ -301,12 +317,15 @@ class OutageObserver final : public Observer {
   void count_violation(std::size_t service, ViolationKind violation);
   void check_served_share_objectives();
   void record_breached_windows(double horizon_s);
-  bool violates_slo_only_by_failed_requests(double until_s);
   double time_in_service_hours_s(double from_s, double to_s) const;
   void count_permanent_loss(const ObserverRunView& snapshot, std::uint32_t service);
-  void add_failed_requests_in_service_hours(std::size_t service, double until_s);
-  void add_downtime_to_periods(std::size_t service, double until_s);
-  void check_availability_per_period(std::size_t service, double until_s);
+  void check_years(std::size_t service);
+  void add_downtime(std::size_t service, double from_s, double to_s, double share);
+  void add_in_flight_failures(double t_s, std::uint32_t service, std::uint32_t cause, double count);
+  CutSetTracker::Account account_of(std::size_t service);
+  void update_impairment(const ObserverRunView&, std::size_t service);
+  void note_open_outages(double t_s);
+  void record_outage_length(std::size_t service, double since_s, double until_s, bool censored);
   void begin_attribution(const ObserverRunView&, std::size_t service);
   void accumulate_attribution(double t_s, std::size_t service);
   void accumulate_downtime(double t_s, std::size_t service);
@@ -315,7 +334,7 @@ class OutageObserver final : public Observer {
   void forget_down_services(const ObserverRunView&);
   void mark_had_downtime(std::size_t service);
   void begin_outage(const ObserverRunView&, std::size_t service, std::uint32_t cause, bool is_new);
-  void end_outage(double t_s, std::size_t service, bool censored);
+  void end_outage(double t_s, std::size_t service);
   void accumulate_requests(double t_s, std::size_t service);
   void add_downtime_breakdown(std::size_t service);
   void update_request_rates(const ObserverRunView&, std::uint32_t service,
@@ -357,9 +376,7 @@ class OutageObserver final : public Observer {
   std::size_t top_level_service_count_ = 0;  ///< number of services that are not sub-services
   std::size_t outage_free_service_count_ = 0;
   bool in_measurement_window_ = false;
-  /// Periods with more downtime than the objective allows.
-  ViolatedPeriodSet availability_violations_;
-  ViolatedPeriodSet rto_violations_;  ///< periods in which an outage longer than the RTO began
+  ViolatedYears violated_years_;
   std::optional<SloWindows> slo_windows_;
   std::vector<std::size_t> services_over_rto_;
   std::multimap<MeasureId, std::uint32_t> services_by_permanent_loss_;
@@ -369,8 +386,7 @@ class OutageObserver final : public Observer {
   std::map<std::uint32_t, PermanentLosses> permanent_losses_;  ///< by service, in this run
   CoveredEvents covered_events_;
   std::vector<bool> is_outage_covered_;  ///< by service, for its latest outage
-  /// Start times of outages open at the horizon, by service.
-  std::map<std::size_t, double> open_outage_starts_s_;
+  std::vector<OpenOutage> open_outages_;
   std::uint32_t run_index_ = 0;
   double measurement_start_s_ = 0.0;
   std::vector<double> last_run_costed_downtime_s_;  ///< by service

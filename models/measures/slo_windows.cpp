@@ -13,7 +13,7 @@ std::size_t whole_window_count(double horizon_s, double window_s) {
   return static_cast<std::size_t>(horizon_s / window_s + kRoundingAllowance);
 }
 
-SloWindows::SloWindows(double window_s, std::vector<Service> services,
+SloWindows::SloWindows(double window_s, std::vector<ServiceObjectives> services,
                        std::shared_ptr<const ServiceHours> service_hours)
     : window_s_(window_s),
       services_(std::move(services)),
@@ -35,7 +35,7 @@ double SloWindows::counted_time_s(double from_s, double to_s) const {
 
 template <class Add>
 void SloWindows::split_over_windows(std::size_t service, double from_s, double to_s, Add add) {
-  if (!services_[service].objectives.any_set()) return;
+  if (!services_[service].any_set()) return;
   std::vector<WindowTotals>& windows = totals_[service];
   auto window = static_cast<std::size_t>(std::max(0.0, from_s - start_s_) / window_s_);
   for (; window_start_s(window) < to_s; ++window) {
@@ -53,58 +53,41 @@ void SloWindows::add_outage(std::size_t service, double from_s, double to_s, dou
                      });
 }
 
-void SloWindows::add_requests(std::size_t service, double from_s, double to_s,
-                              const RequestRates& rates) {
+void SloWindows::add_requests(std::size_t service, double from_s, double to_s, double offered_per_s,
+                              double failed_per_s) {
+  if (!services_[service].min_served_share) return;
   split_over_windows(service, from_s, to_s,
                      [&](WindowTotals& totals, double begin_s, double end_s) {
-                       const double in_hours_s = counted_time_s(begin_s, end_s);
-                       totals.offered += rates.offered_per_s * (end_s - begin_s);
-                       totals.failed += rates.failed_per_s * (end_s - begin_s);
-                       totals.offered_in_hours += rates.offered_per_s * in_hours_s;
-                       totals.failed_in_hours += rates.failed_per_s * in_hours_s;
-                       if (rates.is_service_up && rates.failed_per_s > 0)
-                         totals.has_partial_outage = true;
+                       totals.offered += offered_per_s * (end_s - begin_s);
+                       totals.failed += failed_per_s * (end_s - begin_s);
                      });
 }
 
-SloWindows::Breaches SloWindows::find_breaches(std::size_t service, std::size_t window) const {
-  Breaches breaches;
-  if (window >= totals_[service].size()) return breaches;
-  const WindowTotals& totals = totals_[service][window];
-  const ServiceObjectives& objectives = services_[service].objectives;
-  if (objectives.availability) {
-    const double budget = 1.0 - *objectives.availability;
-    breaches.by_downtime = totals.downtime_s > budget * counted_time_s(window_start_s(window),
-                                                                       window_start_s(window + 1));
-    breaches.by_failed_requests = services_[service].counts_failed_requests &&
-                                  totals.failed_in_hours > budget * totals.offered_in_hours &&
-                                  totals.has_partial_outage;
-  }
-  breaches.of_request_objective =
-      objectives.min_served_share &&
-      totals.failed > error_budget_of(*objectives.min_served_share, totals.offered);
-  return breaches;
-}
-
-std::vector<SloWindows::BreachCount> SloWindows::count_breaches(std::size_t window_count) const {
+std::vector<SloWindows::BreachCount> SloWindows::count_breaches(std::size_t first,
+                                                                std::size_t end) const {
   std::map<std::pair<std::size_t, ViolationKind>, std::size_t> counts;
   const auto count = [&](bool is_breached, std::size_t service, ViolationKind kind) {
     if (is_breached) ++counts[{service, kind}];
+    return is_breached;
   };
-  for (std::size_t window = 0; window < window_count; ++window) {
-    Breaches any;
+  for (std::size_t window = first; window < end; ++window) {
+    bool by_downtime = false;
+    bool by_requests = false;
     for (std::size_t s = 0; s < services_.size(); ++s) {
-      const Breaches own = find_breaches(s, window);
-      count(own.by_downtime, s, ViolationKind::availability);
-      count(own.by_failed_requests || own.by_downtime, s, ViolationKind::availability_by_requests);
-      count(own.of_request_objective, s, ViolationKind::requests);
-      any = {any.by_downtime || own.by_downtime, any.by_failed_requests || own.by_failed_requests,
-             any.of_request_objective || own.of_request_objective};
+      if (window >= totals_[s].size()) continue;
+      const WindowTotals& totals = totals_[s][window];
+      const ServiceObjectives& slos = services_[s];
+      const double time_s = counted_time_s(window_start_s(window), window_start_s(window + 1));
+      by_downtime |= count(
+          slos.availability && totals.downtime_s > error_budget_of(*slos.availability, time_s), s,
+          ViolationKind::availability);
+      by_requests |=
+          count(slos.min_served_share &&
+                    totals.failed > error_budget_of(*slos.min_served_share, totals.offered),
+                s, ViolationKind::requests);
     }
-    count(any.by_downtime, 0, ViolationKind::availability_any_service);
-    count(any.by_failed_requests || any.by_downtime, 0,
-          ViolationKind::availability_by_requests_any);
-    count(any.of_request_objective, 0, ViolationKind::requests_any_service);
+    count(by_downtime, 0, ViolationKind::availability_any_service);
+    count(by_requests, 0, ViolationKind::requests_any_service);
   }
   std::vector<BreachCount> breaches;
   for (const auto& [key, windows] : counts) breaches.push_back({key.first, key.second, windows});

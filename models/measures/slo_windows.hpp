@@ -12,43 +12,29 @@
 
 namespace nines {
 
-/// Key in `extra_measure_sums`, by `ViolationKind`. x: breached windows of a run; y: its windows.
-/// Here the kinds "by requests" also include the windows that were breached by downtime.
-inline constexpr const char* kBreachedWindows = "breached_windows";
-
 /// Returns the number of whole windows in a run. Time after the last one belongs to no window.
 std::size_t whole_window_count(double horizon_s, double window_s);
 
 class SloWindows {
  public:
-  struct Service {
-    ServiceObjectives objectives;
-    bool counts_failed_requests = false;
-  };
-
-  struct RequestRates {
-    double offered_per_s = 0.0;
-    double failed_per_s = 0.0;
-    bool is_service_up = true;
-  };
-
   /// `service_hours` may be null: all hours count.
-  SloWindows(double window_s, std::vector<Service> services,
+  SloWindows(double window_s, std::vector<ServiceObjectives> services,
              std::shared_ptr<const ServiceHours> service_hours);
 
   /// Clears the previous run. The first window begins at `start_s`.
   void start_run(double start_s);
   void add_outage(std::size_t service, double from_s, double to_s, double share_down = 1.0);
-  void add_requests(std::size_t service, double from_s, double to_s, const RequestRates& rates);
+  void add_requests(std::size_t service, double from_s, double to_s, double offered_per_s,
+                    double failed_per_s);
 
   struct BreachCount {
     std::size_t service = 0;  ///< 0 for a kind that covers all services
     ViolationKind kind = ViolationKind::availability;
     std::size_t windows = 0;
   };
-  /// Returns the non-zero counts of breaches among the first `window_count` windows of this run.
-  std::vector<BreachCount> count_breaches(std::size_t window_count) const;
-  /// Adds the downtime of each of those windows in which `service` had any.
+  /// Returns the non-zero counts of breaches among the windows from `first` to before `end`.
+  std::vector<BreachCount> count_breaches(std::size_t first, std::size_t end) const;
+  /// Adds the downtime of each of the first windows in which `service` had any.
   void add_downtimes_to(QuantileSketch& downtimes_s, std::size_t service,
                         std::size_t window_count) const;
 
@@ -57,14 +43,6 @@ class SloWindows {
     double downtime_s = 0.0;  ///< within the service hours
     double offered = 0.0;
     double failed = 0.0;
-    double offered_in_hours = 0.0;
-    double failed_in_hours = 0.0;
-    bool has_partial_outage = false;  ///< requests failed while the service was up
-  };
-  struct Breaches {
-    bool by_downtime = false;         ///< of the availability SLO
-    bool by_failed_requests = false;  ///< of the availability SLO
-    bool of_request_objective = false;
   };
 
   /// Calls `add(totals, from_s, to_s)` for each window's part of the interval.
@@ -72,11 +50,10 @@ class SloWindows {
   void split_over_windows(std::size_t service, double from_s, double to_s, Add add);
   double window_start_s(std::size_t window) const;
   double counted_time_s(double from_s, double to_s) const;
-  Breaches find_breaches(std::size_t service, std::size_t window) const;
 
   double window_s_;
   double start_s_ = 0.0;
-  std::vector<Service> services_;
+  std::vector<ServiceObjectives> services_;
   std::shared_ptr<const ServiceHours> service_hours_;
   std::vector<std::vector<WindowTotals>> totals_;  ///< by service, then by window
 };

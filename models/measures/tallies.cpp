@@ -31,8 +31,7 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
       rate_readers_(model.signal_functions.size()),
       queue_tallies_by_rate_source_(model.signal_functions.size()),
       options_(options),
-      rpo_writes_violations_(options.slo_period_s),
-      rpo_time_violations_(options.slo_period_s),
+      violated_years_(options.years),
       covered_events_(std::move(covered_events)) {
   for (std::size_t g = 0; g < groups.size(); ++g) {
     if (groups[g].replication_measures) add_tally(*groups[g].replication_measures, g);
@@ -325,8 +324,6 @@ void GroupAndSessionObserver::flush_current_loss(WriteLossTally& tally) {
 void GroupAndSessionObserver::start_counting(const ObserverRunView& snapshot, std::uint32_t run) {
   in_measurement_window_ = true;
   run_index_ = run;
-  rpo_writes_violations_.start_run(snapshot.time_s);
-  rpo_time_violations_.start_run(snapshot.time_s);
   for (std::size_t i = 0; i < failover_tallies_.size(); ++i) {
     FailoverTally& g = failover_tallies_[i];
     g.started = g.completed = g.failed = g.false_alarms = g.failbacks = g.split_s = 0.0;
@@ -570,11 +567,11 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
   const auto check = [&](const WriteLoss& loss) {
     if (loss.write_count > options_.objectives.rpo_writes.value_or(kUnlimited)) {
       within_writes = false;
-      rpo_writes_violations_.add_violation_at(loss.t_s);
+      violated_years_.add(0, ViolationKind::rpo_writes, loss.t_s);
     }
     if (loss.recovery_point_s > options_.objectives.rpo_s.value_or(kUnlimited)) {
       within_time = false;
-      rpo_time_violations_.add_violation_at(loss.t_s);
+      violated_years_.add(0, ViolationKind::rpo_time, loss.t_s);
     }
   };
   const auto check_if_covered = [&](const WriteLoss& loss) {
@@ -599,11 +596,7 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
   }
   summary.runs_missing_rpo_writes += within_writes ? 0 : 1;
   summary.runs_missing_rpo_time += within_time ? 0 : 1;
-  if (summary.services.empty()) return;
-  rpo_writes_violations_.flush_count_into(ObjectiveKind::rpo_writes,
-                                          summary.services.front().extra_measure_sums);
-  rpo_time_violations_.flush_count_into(ObjectiveKind::rpo_time,
-                                        summary.services.front().extra_measure_sums);
+  violated_years_.flush_into(summary.services);
 }
 
 void GroupAndSessionObserver::flush_stockouts(RunsSummary& summary) {

@@ -223,8 +223,7 @@ class GroupAndSessionObserver final : public Observer {
   std::vector<SignalId>
       no_split_brain_signals_;  ///< parallel to `failover_tallies_`; may hold kNone
   bool in_measurement_window_ = false;
-  /// Periods with a loss beyond the RPO.
-  ViolatedPeriodSet rpo_writes_violations_, rpo_time_violations_;
+  ViolatedYears violated_years_;
   CoveredEvents covered_events_;
   double last_run_lost_writes_ = 0.0;  ///< only of groups with a workload
   std::uint32_t run_index_ = 0;

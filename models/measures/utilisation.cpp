@@ -109,7 +109,8 @@ StateMeasure make_utilisation_measure(const char* key, const char* label, const 
 }  // namespace
 
 bool has_utilisation(const CompiledService& service) {
-  return service.has_load && std::ranges::any_of(service.path_component_by_vertex, has_capacity);
+  return service.has_workload &&
+         std::ranges::any_of(service.path_component_by_vertex, has_capacity);
 }
 
 StateMeasure utilisation_measure() {

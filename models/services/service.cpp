@@ -48,11 +48,6 @@ class ServiceFunctionCompiler {
       const bool has_instant_output = graph_->services[i].tracks_active_members;
       service.available = service.available_with_instant_failover = *output++;
       if (has_instant_output) service.available_with_instant_failover = *output++;
-      if (specs_[i]->counts_overload_as_downtime) {
-        service.available_and_not_overloaded = service.serves_load_with_instant_failover =
-            *output++;
-        if (has_instant_output) service.serves_load_with_instant_failover = *output++;
-      }
       if (service.has_load) {
         service.metrics_source = model_.last_added_signal_function();
         service.metrics_offset = number;
@@ -91,10 +86,11 @@ class ServiceFunctionCompiler {
     service.parent_service_index = spec.parent_service_index;
     service.has_load = spec.has_load;
     service.measures_write_latency = spec.measures_write_latency;
-    service.failed_requests_count_against_slo =
-        spec.has_load && !spec.allows_partial_outage && !spec.parent_service_index;
+    service.has_workload = spec.has_workload;
+    service.counts_partial_outages = spec.has_load && !spec.allows_partial_outage;
     service.may_serve_stale_reads = graph_->services[i].may_serve_stale_reads;
-    service.has_response_times = spec.has_load && spec.paths.size() == 1 && !spec.starts_at_queue;
+    service.has_response_times =
+        spec.has_workload && spec.paths.size() == 1 && !spec.starts_at_queue;
     service.response_time_registry = responses_;
     // Services on the same routes, such as merged shards, depend on the same things.
     const auto [first, is_new] = first_service_by_routes_.emplace(graph_->services[i].routes, i);
@@ -129,9 +125,6 @@ class ServiceFunctionCompiler {
       const bool has_ideal = graph_->services[i].tracks_active_members;
       names.push_back(name);
       if (has_ideal) names.push_back(name + "/could-be");
-      if (!specs_[i]->counts_overload_as_downtime) continue;
-      names.push_back(name + "/keeps-up");
-      if (has_ideal) names.push_back(name + "/could-keep-up");
     }
     return names;
   }
@@ -305,8 +298,6 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& 
   for (const CompiledService& service : services) {
     CHECK(!service.name.empty(), "a service is in no plan");
     model.mark_observed(service.available);
-    if (service.available_and_not_overloaded != kNone<SignalId>)
-      model.mark_observed(service.available_and_not_overloaded);
   }
   merge_could_serve_over_routes(per_route, model, could_serve);
   return services;

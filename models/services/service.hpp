@@ -91,15 +91,13 @@ struct CompiledService {
   SignalId available{};
   /// Ignores failover delays. Cut sets are minimised against this signal.
   SignalId available_with_instant_failover{};
-  /// Variants of the two availability signals that overload also turns false. kNone: not needed.
-  SignalId available_and_not_overloaded = kNone<SignalId>;
-  SignalId serves_load_with_instant_failover = kNone<SignalId>;
   /// If not null, the service is `available` while it has all guests of this fleet, and its
   /// downtime counts with the share of them that is down.
   std::shared_ptr<const ServedFleet> fleet = {};
-  bool has_load = false;
-  /// Failed requests count against the availability objective, as `serves_at_least` is not set.
-  bool failed_requests_count_against_slo = false;
+  bool has_load = false;  ///< it has request rates: of its workload, or else of an even load
+  bool has_workload = false;
+  /// Failed requests are downtime, in proportion to their share. False with `serves_at_least`.
+  bool counts_partial_outages = false;
   bool may_serve_stale_reads = false;   ///< replicas with missing writes may answer
   bool has_response_times = false;      ///< true for a single path with a load
   bool measures_write_latency = false;  ///< writes take that path

@@ -158,8 +158,9 @@ std::vector<double> cached_request_share_by_pool(double requests_per_s,
 std::vector<double> failed_member_request_shares(double requests_per_s,
                                                  const IdenticalMemberPool& healthy,
                                                  const std::vector<double>& fails_after_s) {
+  constexpr double kIdle_per_s = 1e-12;  // no two requests overlap, so the members take turns
   const double members = healthy.size + static_cast<double>(fails_after_s.size());
-  if (!(requests_per_s > 0)) return std::vector<double>(fails_after_s.size(), 1.0 / members);
+  if (requests_per_s < kIdle_per_s) return std::vector<double>(fails_after_s.size(), 1.0 / members);
   std::vector<PoolConnectionChain> classes{{healthy, {}}};
   const auto find_class = [&](double after_s) {
     return std::find_if(classes.begin() + 1, classes.end(), [&](const PoolConnectionChain& each) {

@@ -87,8 +87,8 @@ void ServingGraphBuilder::add_service(const ServiceWiring& spec, std::size_t spe
   service.has_load = spec.has_load;
   service.min_served_share = spec.min_served_share;
   service.allows_partial_outage = spec.allows_partial_outage;
-  service.counts_overload_as_downtime = spec.counts_overload_as_downtime;
-  service.stores_response_distributions = can_store_response_distributions(spec);
+  service.stores_response_distributions =
+      spec.has_workload && can_store_response_distributions(spec);
   service.may_serve_stale_reads = may_serve_stale_reads(spec);
   service.network_dependencies = compile_dependencies(spec.network_dependencies);
   for (const SignalId signal :
@@ -218,7 +218,7 @@ ServingSubgraph ServingGraphBuilder::subgraph(ServiceWiring spec,
                                               std::vector<ServiceWiring::Step> steps,
                                               const std::vector<SignalId>* is_attached) const {
   const bool uses_attachment = is_attached != nullptr && network_.has_network;
-  spec.has_load = has_load_;
+  spec.has_load = spec.has_workload = has_load_;
   spec.paths = {{std::move(steps), spec.has_load ? 1.0 : 0.0}};
   ServingGraphBuilder inner(network_, condition_gates_, model_,
                             graph_->uses_shared_reachability || uses_attachment);
@@ -371,6 +371,11 @@ int ServingGraphBuilder::add_vertex(const CompiledComponent* component) {
     }
     for (const auto& size : component->capacity_changes)
       vertex.degradation_signals.emplace_back(size.has_old_capacity, size.capacity_factor);
+  }
+  for (const CompiledFailureMode& mode : component->failure_modes) {
+    if (mode.error_share > 0)
+      vertex.error_shares.emplace_back(input_bit(model_.not_failed_signal(mode.id)),
+                                       mode.error_share);
   }
   for (const CompiledComponent::BadReleaseErrors& errors : component->bad_release_errors) {
     if (errors.error_share > 0)

@@ -42,11 +42,10 @@ struct ServiceWiring {
   std::vector<SignalId> availability_conditions;     ///< further signals that must be true
   std::vector<const CompiledComponent*> depends_on;  ///< inputs of `availability_conditions`
   std::vector<const CompiledGroup*> depends_on_groups = {};
-  bool has_load = false;
+  bool has_load = false;  ///< a workload, or else `kEvenLoad_per_s`
+  bool has_workload = false;
   double min_served_share = 0.0;
   bool allows_partial_outage = false;  ///< shards may fail while the total meets `min_served_share`
-  bool counts_overload_as_downtime =
-      false;  ///< adds `available_and_not_overloaded`, so overload can count as downtime
   /// Each level of the load profile: a signal that is true while it applies, and its load factor.
   std::vector<std::pair<SignalId, double>> load_profile_levels;
   /// Surges and growth: each factor multiplies the load while its signal is true.

@@ -49,6 +49,10 @@ class ResponseDistributionRegistry {
   mutable std::array<std::atomic<const Entry*>, 256> recent_entries_{};  ///< by bits of the id
 };
 
+/// The rate that stands for an even load, if there is no workload. Added to a real rate, it changes
+/// no digit, so it uses no capacity.
+inline constexpr double kEvenLoad_per_s = 0x1p-70;
+
 struct MemberPools;
 struct ServingTables;
 
@@ -67,6 +71,11 @@ struct ServiceStateMetrics {
   static constexpr std::uint32_t kMeanResponseOffset = 2;
   static constexpr std::uint32_t kOldPrimaryRateOffset = 5;
   static constexpr std::uint32_t kFieldCount = 7;
+  double failed_share() const {
+    constexpr double kRoundingError = 1e-13;
+    const double failed_per_s = offered_per_s - served_per_s;
+    return failed_per_s > kRoundingError * offered_per_s ? failed_per_s / offered_per_s : 0.0;
+  }
   static ServiceStateMetrics read(const double* from) {
     return {from[0], from[1], from[2], from[3], from[4], from[5], from[6]};
   }
@@ -226,9 +235,6 @@ class ServingGraph {
     bool may_serve_stale_reads = false;
     bool stores_response_distributions =
         true;  ///< stores response-time distributions, for quantiles
-    /// Adds an output that is true while the service is available and no member on its routes is
-    /// saturated.
-    bool counts_overload_as_downtime = false;
     bool operator==(const Service&) const = default;
   };
   /// Asks which members of `group` could serve on `route` if they were made active.
@@ -264,9 +270,8 @@ class ServingGraph {
   const MemberPools* pools() const { return pools_.get(); }
 
   /// Writes for each service whether it is available and, with `tracks_active_members`, whether it
-  /// would be with instant failover; with `counts_overload_as_downtime`, both again, counting
-  /// overload as down. `numbers` gets the `ServiceStateMetrics` of each service with a load, then
-  /// each `GroupUsage`.
+  /// would be with instant failover. `numbers` gets the `ServiceStateMetrics` of each service with
+  /// a load, then each `GroupUsage`.
   void evaluate(const std::uint64_t* input_bits, std::uint8_t* outputs, double* numbers,
                 ResponseDistributionRegistry& registry) const;
   /// Returns the distinct vertex pairs whose reachability is needed, lower vertex first.

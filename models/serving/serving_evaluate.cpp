@@ -46,18 +46,13 @@ struct ServiceOutputPass : ResponseTimePass {
       const bool has_deps = has_dependencies_met(service);
       RouteFlow total;
       const bool available = is_available(service, total) && has_deps;
-      const auto emit = [&](bool value) {  // writes the actual or instant-failover output
-        if (respects_roles || service.tracks_active_members)
-          outputs[respects_roles ? 0 : 1] = value;
-        outputs += service.tracks_active_members ? 2 : 1;
-      };
-      emit(available);
-      const bool has_numbers = service.has_load && respects_roles;
-      const bool overloaded =
-          may_be_overloaded && (has_numbers || service.counts_overload_as_downtime) &&
-          std::ranges::any_of(service.routes, [&](int r) { return is_overloaded(to_index(r)); });
-      if (service.counts_overload_as_downtime) emit(available && !overloaded);
-      if (!has_numbers) continue;
+      if (respects_roles || service.tracks_active_members)
+        outputs[respects_roles ? 0 : 1] = available;
+      outputs += service.tracks_active_members ? 2 : 1;
+      if (!service.has_load || !respects_roles) continue;
+      const bool overloaded = may_be_overloaded && std::ranges::any_of(service.routes, [&](int r) {
+                                return is_overloaded(to_index(r));
+                              });
       ServiceStateMetrics out;
       out.offered_per_s = total.offered_per_s * service.request_share;
       out.available = available ? 1.0 : 0.0;

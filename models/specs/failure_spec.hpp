@@ -49,6 +49,7 @@ struct FailureSpec : MapSpec {
   Field<double> repair_rate_per_s = key("repair_rate");
   KeywordField<FailureEffectKind> effect = key("effect");
   Field<double> degraded = key("degraded");
+  Field<double> impact = key("impact");
   Field<std::string> counts_as = key("counts_as");
   FlagField renews = key("renews");
   MapField<AgeReplacementSpec> replaced = key("replaced");
@@ -57,6 +58,9 @@ struct FailureSpec : MapSpec {
   MapField<CommonCauseSpec> strike = key("strike");
   Field<double> repair_cost = key("repair_cost");
   MapField<RepairStartSpec> repair_starts = key("repair_starts");
+
+  /// Returns the share of requests that fail while the component stays up.
+  double error_share() const { return impact.value_or(1.0) < 1.0 ? *impact : 0.0; }
 
   // Only the modes that nines adds have these.
   std::string imitated_mode = {};    ///< the mode that a scripted fault copies

@@ -8,6 +8,7 @@
 #include "studies/assessment/typical_values.hpp"
 #include "studies/assessment/unseen_causes.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/exact/exact.hpp"
@@ -38,8 +39,7 @@ void add_unchecked_assumptions(const Topology& topology, const CampaignOutcome& 
   for (ObjectiveEstimate& objective : assessment.objectives) {
     objective.has_unchecked_assumptions = effects.are_unchecked_for(objective);
     objective.has_unsimulated_violations =
-        objective.effective_met_probability().value >= 1.0 &&
-        !is_violated_in_branches(outcome, objective) &&
+        objective.met_probability.value >= 1.0 && !is_violated_in_branches(outcome, objective) &&
         std::ranges::any_of(effects.assumptions,
                             [&](const Assumption& a) { return hides_violations_of(a, objective); });
   }
@@ -95,17 +95,14 @@ void check_invariants(const SimulatedDesign& design, const Assessment& assessmen
   if (assessment.costs) check_interval(assessment.costs->total, "cost");
 }
 
-ServiceEstimates figures_for_objectives(const ExactService& exact, const CompiledService& service) {
+ServiceEstimates figures_for_objectives(const ExactService& exact) {
   const auto exactly = [](double value) { return Estimate{value, value, value}; };
   ServiceEstimates figures;
   figures.name = exact.name;
   figures.parent_service_index = exact.parent_service;
   figures.unavailability = exactly(exact.unavailability);
-  figures.failed_requests_count_against_slo = service.failed_requests_count_against_slo;
   if (!exact.load) return figures;
   figures.request_availability = exactly(1.0 - exact.load->unserved_fraction);
-  figures.degraded_per_year_s = exactly(exact.load->degraded_fraction * kYear_s);
-  figures.can_fail_requests_in_flight = exact.load->fails_requests_in_flight;
   return figures;
 }
 
@@ -188,16 +185,16 @@ bool may_lack_rare_causes(const Assessment& assessment) {
          std::ranges::any_of(assessment.groups, may_lack_losses);
 }
 
-Assessment assess_solution(const Topology& topology, const System& system,
-                           const ExactSolution& solution) {
+Assessment assess_solution(const Topology& topology, const ExactSolution& solution) {
   Assessment assessment;
-  for (std::size_t s = 0; s < solution.services.size(); ++s)
-    assessment.services.push_back(figures_for_objectives(solution.services[s], system.services[s]));
+  for (const ExactService& service : solution.services)
+    assessment.services.push_back(figures_for_objectives(service));
   assessment.rules = judge_rules(topology);
   for (Assumption& assumption : find_assumptions(topology))
     assessment.assumption_effects.assumptions.push_back({std::move(assumption)});
   const AssumptionEffects& effects = assessment.assumption_effects;
-  const Campaign campaign = default_campaign(topology);
+  Campaign campaign = default_campaign(topology);
+  use_steady_state(campaign);
   const auto add = [&](const std::optional<Objective>& objective) {
     if (!objective) return;
     ObjectiveEstimate& o =

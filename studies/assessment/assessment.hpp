@@ -51,8 +51,7 @@ struct SimulatedDesign {
 Assessment assess(const SimulatedDesign& design, EstimateDetail detail = EstimateDetail::all);
 
 /// Judges the objectives and rules by the steady state. The result has no other figures.
-Assessment assess_solution(const Topology& topology, const System& system,
-                           const ExactSolution& solution);
+Assessment assess_solution(const Topology& topology, const ExactSolution& solution);
 
 /// Takes the mean life of each service that is never repaired from `runs`, which end at the first
 /// outage. Takes its reliability too, if `lives` has the horizon of the assessment.

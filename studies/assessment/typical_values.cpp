@@ -6,7 +6,6 @@
 
 #include "engine/base/check.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
 
 namespace nines {
 namespace {
@@ -66,9 +65,6 @@ std::shared_ptr<const ObjectiveEstimate> typical_objective(ObjectiveEstimate obj
   const auto moved = [](const Estimate& own, const Estimate& from, const Estimate& to) {
     return map_increasing(own, [&](double x) { return std::max(0.0, x + to.value - from.value); });
   };
-  objective.met_probability_with_requests =
-      moved(objective.effective_met_probability(), before->effective_met_probability(),
-            after->effective_met_probability());
   objective.met_probability =
       moved(objective.met_probability, before->met_probability, after->met_probability);
   if (objective.kind == ObjectiveKind::durability) {

@@ -8,6 +8,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/output.hpp"
@@ -24,6 +25,7 @@ struct CompareOptions {
   InputOptions input;
   std::uint64_t runs = 0;  ///< 0 if `--runs` was not given
   bool monte_carlo_only = false;
+  bool steady_state = false;
   std::string horizon;
   std::string seed = "1";
   std::string confidence = "95%";
@@ -60,8 +62,10 @@ void warn_of_missing_services(const LoadedDesigns& inputs) {
   }
 }
 
-Campaign make_campaign(const CompareOptions& options, const Topology& first) {
-  Campaign campaign = default_campaign(first);
+Campaign make_campaign(const CompareOptions& options, const LoadedDesigns& inputs) {
+  Campaign campaign = default_campaign(*inputs.topologies.front());
+  for (const auto& topology : inputs.topologies) cover_period_of(*topology, campaign);
+  if (options.steady_state) use_steady_state(campaign);
   campaign.measure_options = {};  // each design has its own objectives
   campaign.checks_assumptions = true;
   if (options.runs != 0) campaign.runs = options.runs;
@@ -262,7 +266,7 @@ int execute_compare(const CompareOptions& options) {
     return report_too_few_valid_designs(options, inputs);
   if (!check_prices_share_currency(inputs)) return kBadInput;
   warn_of_missing_services(inputs);
-  Campaign campaign = make_campaign(options, *inputs.topologies[0]);
+  Campaign campaign = make_campaign(options, inputs);
   std::vector<std::string> unused_names = settle_findings(options, inputs);
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
     warn_of_unused_names(unused_names);
@@ -319,7 +323,8 @@ void add_compare_command(Command& program) {
                   "Number of runs per topology, in blocks of 64. Default: up to 10,000, then "
                   "rare-event sampling if needed; fewer for a large imported system")
       .in_range(std::uint64_t{1280}, std::uint64_t{0xC0000000});
-  command.add_option("--horizon", options->horizon, "Simulated time per run. Default: 1y");
+  add_horizon_option(command, options->horizon);
+  add_steady_state_flag(command, options->steady_state);
   command.add_option("--seed", options->seed, "Random seed. Default: 1");
   add_threads_option(command, options->threads);
   add_no_rare_events_flag(command, options->monte_carlo_only);

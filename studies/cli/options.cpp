@@ -167,6 +167,16 @@ void add_strict_flag(Command& command, bool& is_strict, const std::string& condi
       .requires_option("--check");
 }
 
+void add_steady_state_flag(Command& command, bool& steady_state) {
+  command.add_flag("--steady-state", steady_state,
+                   "Start each run in the steady state instead of with all components new");
+}
+
+void add_horizon_option(Command& command, std::string& horizon) {
+  command.add_option("--horizon", horizon,
+                     "Simulated time per run. Default: 1y, or costs.lifetime if the years differ");
+}
+
 void add_no_rare_events_flag(Command& command, bool& monte_carlo_only) {
   command.add_flag("--no-rare-events", monte_carlo_only,
                    "Turn off rare-event sampling and use plain Monte Carlo only");

@@ -82,6 +82,8 @@ void add_sources_command(Command& program);
 /// Adds `--no-rare-events`, which turns off rare-event sampling.
 /// Adds `--strict`, after `--check`. `condition` says what else then fails the check.
 void add_strict_flag(Command& command, bool& is_strict, const std::string& condition);
+void add_steady_state_flag(Command& command, bool& steady_state);
+void add_horizon_option(Command& command, std::string& horizon);
 void add_no_rare_events_flag(Command& command, bool& monte_carlo_only);
 
 }  // namespace nines::cli

@@ -43,6 +43,7 @@ struct PlanCommandOptions {
   std::string command_line;
   unsigned threads = 0;
   bool analyse_sensitivity = false;
+  bool steady_state = false;
   bool monte_carlo_only = false;
   report::OutputOptions output;
 };
@@ -257,6 +258,10 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
   loaded->texts.rare_event_sampling_disabled = options.monte_carlo_only;
+  if (options.steady_state) {
+    loaded->texts.period = StudyPeriod::steady_state;
+    study.campaign.steady_state = true;
+  }
   loaded->texts.plan_seed = study.campaign.seed;
   // The store and MPI ranks need each design's input files, which validation adds to `loaded`.
   if (!options.store_path.empty() || is_mpi_job()) validate_designs(*loaded);
@@ -340,6 +345,7 @@ void add_plan_command(Command& program) {
   add_force_flag(command, options->output);
   add_threads_option(command, options->threads);
   add_no_rare_events_flag(command, options->monte_carlo_only);
+  add_steady_state_flag(command, options->steady_state);
   add_output_options(command, options->output, "all designs");
   add_time_limit_option(command);
   command.set_action([options] {

@@ -23,6 +23,7 @@ std::string serialize_study(const LoadedStudy& loaded) {
   out.write_string(version());
   for (const auto& [key, member] : kStudyTextKeys) out.write_string(texts.*member);
   out.write_varint(texts.rare_event_sampling_disabled ? 1 : 0);
+  out.write_varint(static_cast<std::uint64_t>(texts.period));
   out.write_string(texts.plan_seed ? std::to_string(*texts.plan_seed) : "");
   out.write_varint(texts.data_files.contents.size());
   for (const auto& [name, content] : texts.data_files.contents) {
@@ -42,6 +43,7 @@ LoadedStudy deserialize_study(const std::string& bytes) {
   StudySourceTexts texts;
   for (const auto& [key, member] : kStudyTextKeys) texts.*member = in.read_string();
   texts.rare_event_sampling_disabled = in.read_varint() != 0;
+  texts.period = static_cast<StudyPeriod>(in.read_varint());
   if (const std::string seed = in.read_string(); !seed.empty()) texts.plan_seed = std::stoull(seed);
   for (std::size_t files_left = in.read_item_count(); files_left > 0; --files_left) {
     const std::string name = in.read_string();

@@ -1,4 +1,4 @@
-// `nines review`: ranks changes of a configuration by the failed requests that each saves.
+// `nines review`: ranks changes of a configuration by the downtime that each saves.
 #include "studies/review/review.hpp"
 
 #include <memory>
@@ -25,6 +25,7 @@ struct ReviewCommandOptions {
   std::string language = "en";
   unsigned effort = 1;
   unsigned threads = 0;
+  bool steady_state = false;
   bool print_markdown = false;
   report::OutputOptions output;
 };
@@ -35,6 +36,7 @@ int execute_review(const ReviewCommandOptions& options) {
       .threads = options.threads,
       .confidence = parse_fraction_option("--confidence", options.confidence),
       .effort = static_cast<double>(options.effort),
+      .steady_state = options.steady_state,
       .interrupted = &interrupt_flag()};
   const LoadedInput input = load_input_to_change(options.input);
   if (!without_empty_domains(input.loaded).topology) return kBadInput;
@@ -66,8 +68,7 @@ int execute_review(const ReviewCommandOptions& options) {
 void add_review_command(Command& program) {
   auto options = std::make_shared<ReviewCommandOptions>();
   Command command = program.add_subcommand(
-      "review",
-      "Rank changes of a topology or configuration by the failed requests that each saves");
+      "review", "Rank changes of a topology or configuration by the downtime that each saves");
   command.set_footer(
       "Reads a topology, Kubernetes manifests, a Terraform plan, keepalived.conf or haproxy.cfg.\n"
       "Simulates it with and without each change that may help, and advises at most five.\n"
@@ -87,6 +88,7 @@ void add_review_command(Command& program) {
       .add_option("--effort", options->effort,
                   "Simulate up to this many times as much, to narrow wide intervals. Default: 1")
       .in_range(1U, 1000U);
+  add_steady_state_flag(command, options->steady_state);
   add_threads_option(command, options->threads);
   command.add_flag("--json", options->output.json, "Print the result as JSON");
   command.add_flag("--markdown", options->print_markdown, "Print the result as Markdown")

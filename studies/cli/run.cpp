@@ -17,6 +17,7 @@
 #include "studies/cli/progress.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/symmetric_shares.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/backtest_output.hpp"
@@ -158,7 +159,7 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   campaign.measure_options.record_each_run = !options.per_run_csv_path.empty();
   campaign.seed = parse_seed_option(options.seed);
   campaign.threads = options.threads;
-  campaign.steady_state = options.start_in_steady_state;
+  if (options.start_in_steady_state) use_steady_state(campaign);
   campaign.distribution_form = distribution_form_for(options.force_exponential);
   campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
@@ -513,11 +514,10 @@ void add_run_command(Command& program) {
                   "Number of Monte Carlo runs. Default: automatic (often about 10,000), with "
                   "rare-event sampling if needed")
       .in_range(std::uint64_t{1}, kMaxRuns);
-  command.add_option("--horizon", options->horizon, "Simulated time per run. Default: 1y");
+  add_horizon_option(command, options->horizon);
   command.add_option("--seed", options->seed, "Random seed. Default: 1");
   add_threads_option(command, options->threads);
-  command.add_flag("--steady-state", options->start_in_steady_state,
-                   "Start each run in the steady state instead of with all components new");
+  add_steady_state_flag(command, options->start_in_steady_state);
   add_memoryless_flag(command, options->force_exponential);
   command.add_flag(
       "--failures-only", options->random_failures_only,

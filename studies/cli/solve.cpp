@@ -11,6 +11,7 @@
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
 #include "studies/estimate/campaign.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/run/solve_output.hpp"

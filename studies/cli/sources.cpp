@@ -8,6 +8,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
@@ -25,6 +26,7 @@ struct SourcesCommandOptions {
   InputOptions input;
   bool list_parts_catalogue = false;
   bool skip_sensitivity_analysis = false;
+  bool steady_state = false;
   unsigned threads = 0;
   report::OutputOptions output;
 };
@@ -96,11 +98,9 @@ std::string format_sources_header(const Topology& topology, const InputSensitivi
       guessed_count, std::ssize(analysis.effects) - sourced_count - guessed_count);
   if (analysis.baseline.services.empty()) return out;
   double downtime_s = 0.0;
-  bool has_requests = false;
   for (const ServiceEstimates& s : analysis.baseline.services) {
     if (s.parent_service_index) continue;
-    downtime_s += varied_downtime_s(s) * analysis.baseline.rate_basis.period_years();
-    has_requests = has_requests || varied_downtime_s(s) > s.downtime_per_year_s.value;
+    downtime_s += s.downtime_per_year_s.value * analysis.baseline.rate_basis.period_years();
   }
   if (!(downtime_s > 0))
     return out + "No downtime was observed, so the effect of the inputs cannot be measured.\n";
@@ -110,9 +110,9 @@ std::string format_sources_header(const Topology& topology, const InputSensitivi
   }
   return out +
          report::wrap_text(
-             fmt::format("The downtime{}{} is {} {}. It depends most on {}.",
+             fmt::format("The downtime{} is {} {}. It depends most on {}.",
                          topology.services.size() > 1 ? " of all services together" : "",
-                         has_requests ? ", counting failed requests as time," : "",
+
                          report::format_duration(downtime_s), analysis.baseline.rate_basis.label(),
                          top_inputs.empty()
                              ? "no single input"
@@ -205,7 +205,9 @@ int execute_sources(const SourcesCommandOptions& options) {
   const LoadResult& loaded = input.loaded;
   if (!loaded.topology) return kBadInput;
   const Topology& topology = *loaded.topology;
-  Campaign campaign;
+  Campaign campaign = default_campaign(topology);
+  campaign.measure_options = {};
+  if (options.steady_state) use_steady_state(campaign);
   campaign.sampling = Sampling::as_needed;
   campaign.threads = options.threads;
   campaign.interrupted = &interrupt_flag();
@@ -234,6 +236,7 @@ void add_sources_command(Command& program) {
       "sources", "List the input values and their sources, ranked by sensitivity analysis");
   command.set_footer("Examples:\n  nines sources online-shop\n  nines sources --parts\n");
   add_optional_input_options(command, options->input);
+  add_steady_state_flag(command, options->steady_state);
   command.add_flag("--list", options->skip_sensitivity_analysis,
                    "List the inputs without running the sensitivity analysis");
   command

@@ -34,6 +34,7 @@ struct StudyOptions {
   std::string job_shard;
   std::string progress_format = "bar";
   bool monte_carlo_only = false;
+  bool steady_state = false;
   report::OutputOptions output;
 };
 
@@ -124,12 +125,15 @@ struct StudyWithStore {
 StudyWithStore open_store_to_resume(const StudyOptions& options, const std::string& path) {
   std::optional<Store> store = Store::open(path, Store::Access::read);
   LoadedStudy loaded = load_stored_study(*store);
-  if (is_finished_by_this_build(*store, loaded)) return {std::move(loaded), std::move(store)};
+  if (!options.steady_state && is_finished_by_this_build(*store, loaded))
+    return {std::move(loaded), std::move(store)};
   store.reset();
   store = Store::open(path, Store::Access::write);
   StudySourceTexts texts = store->study_source_texts();
   texts.rare_event_sampling_disabled =
       texts.rare_event_sampling_disabled || options.monte_carlo_only;
+  texts.period = std::max(texts.period,
+                          options.steady_state ? StudyPeriod::steady_state : StudyPeriod::lifetime);
   loaded = load_study(std::move(texts));
   DesignCache designs(loaded);
   StatusLine status(options.output);
@@ -220,6 +224,10 @@ bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) 
 
 StudyWithStore open_or_create_store(const StudyOptions& options) {
   std::optional<LoadedStudy> loaded = load_study_printing_errors(options.study_path_or_name);
+  if (loaded && loaded->study && options.steady_state) {
+    loaded->texts.period = StudyPeriod::steady_state;
+    loaded = load_study(loaded->texts);
+  }
   if (!loaded || !has_valid_design(*loaded, options.output)) return {};
   if (options.monte_carlo_only) {
     loaded->texts.rare_event_sampling_disabled = true;
@@ -347,6 +355,7 @@ void add_study_command(Command& program) {
       "--shard", options->job_shard,
       "Run only shard i of N (written i/N), for job arrays; combine the shards with `merge`");
   add_no_rare_events_flag(run, options->monte_carlo_only);
+  add_steady_state_flag(run, options->steady_state);
   add_run_and_resume_options(run, *options);
   run.set_action([options] {
     return execute_study(*options, [&] { return open_or_create_store(*options); });

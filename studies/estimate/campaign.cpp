@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cmath>
 #include <limits>
-#include <set>
 #include <stdexcept>
 #include <utility>
 
@@ -16,6 +15,7 @@
 #include "engine/statistics/confidence_interval.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/measures/tallies.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/state_counters.hpp"
 
 namespace nines {
@@ -23,6 +23,7 @@ namespace {
 
 constexpr std::uint32_t kFirstPilotRunNumber = 0xC0000000U;
 constexpr std::size_t kPilotTimeBins = 500;
+constexpr double kWarmUpWeek_s = 7 * 86400.0;
 constexpr double kMinPilotRuns = 16.0;
 constexpr double kMaxBudgetSharePerPilotRun = 0.4;
 
@@ -46,6 +47,12 @@ double cancellation_check_interval_s(const Model& model) {
   return follows_calendar ? std::min(million_failures_s, 1e4 * 7 * 86400.0) : million_failures_s;
 }
 
+MeasureOptions measure_options_with_years(const Campaign& campaign) {
+  MeasureOptions options = campaign.measure_options;
+  options.years = years_of(campaign);
+  return options;
+}
+
 class PlainRunWorker final : public BlockWorker {
  public:
   PlainRunWorker(const System& system, const Campaign& campaign, const WarmUp& warm_up,
@@ -55,11 +62,12 @@ class PlainRunWorker final : public BlockWorker {
         equal_services_(equal_services),
         group_count_(system.groups.size()),
         service_count_(system.services.size()),
-        outage_observer_(*system.model, system.services, campaign.measure_options,
+        outage_observer_(*system.model, system.services, measure_options_with_years(campaign),
                          system.covered_events),
-        tally_observer_(*system.model, system.groups, system.services, campaign.measure_options,
-                        system.covered_events),
+        tally_observer_(*system.model, system.groups, system.services,
+                        measure_options_with_years(campaign), system.covered_events),
         cost_meter_(*system.model, system.costs),
+        services_(system.services),
         model_(*system.model),
         options_{campaign.seed,
                  campaign.steady_state ? StartCondition::equilibrium
@@ -106,8 +114,9 @@ class PlainRunWorker final : public BlockWorker {
     const bool is_sampled = state_observer_ != nullptr && run_computes_state_measures(run_number);
     const std::uint64_t events_before = simulator_.event_count();
     simulator_.begin_run(run_number);
-    if (warm_up_.length_s > 0 && !advance_cancellably(simulator_, warm_up_.length_s,
-                                                      cancellation_check_interval_s_, cancelled)) {
+    const double start_s = warm_up_.length_of_run_s(campaign_.seed, run_number);
+    if (start_s > 0 &&
+        !advance_cancellably(simulator_, start_s, cancellation_check_interval_s_, cancelled)) {
       return false;
     }
     outage_observer_.start_counting(simulator_.snapshot(), run_number);
@@ -115,7 +124,7 @@ class PlainRunWorker final : public BlockWorker {
     if (is_sampled) state_observer_->start_counting(simulator_.snapshot());
     if (!cost_meter_.has_nothing_to_price())
       cost_meter_.start_counting(simulator_.current_state(), block_totals_);
-    if (!advance_cancellably(simulator_, warm_up_.length_s + campaign_.horizon_s,
+    if (!advance_cancellably(simulator_, start_s + campaign_.horizon_s,
                              cancellation_check_interval_s_, cancelled)) {
       return false;
     }
@@ -129,12 +138,11 @@ class PlainRunWorker final : public BlockWorker {
                                 outage_observer_.last_run_failed_requests(),
                                 tally_observer_.last_run_lost_writes(), block_totals_);
     }
-    // Follow outages that are open at the horizon until they either end or exceed the RTO.
-    const double rto_deadline_s = outage_observer_.latest_open_outage_rto_deadline_s();
-    if (rto_deadline_s >= simulator_.current_state().now_s &&
-        !advance_cancellably(simulator_, std::nextafter(rto_deadline_s, 1e300),
-                             cancellation_check_interval_s_, cancelled)) {
-      return false;
+    if (!outage_observer_.open_outages().empty() && !campaign_.measure_options.until_first_outage) {
+      follow_outages(simulator_, services_, outage_observer_.open_outages(),
+                     simulator_.current_state().now_s, simulator_.event_count() - events_before,
+                     cancelled);
+      if (cancelled.load(std::memory_order_relaxed)) return false;
     }
     simulator_.end_run();
     block_event_count_ += simulator_.event_count() - events_before;
@@ -177,6 +185,7 @@ class PlainRunWorker final : public BlockWorker {
   OutageObserver outage_observer_;
   GroupAndSessionObserver tally_observer_;
   VariableCostMeter cost_meter_;
+  const std::vector<CompiledService>& services_;
   const Model& model_;
   SimulatorOptions options_;
   std::unique_ptr<StateMeasureObserver> state_observer_;  ///< null: state measures are not sampled
@@ -485,6 +494,12 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
                     group.name));
   }
   reject_deterministic_cycles(model);
+  const bool follows_calendar =
+      std::ranges::any_of(model.reactions, &Model::NamedReaction::follows_calendar);
+  const auto is_priced_in_hours = [](const auto& s) { return s.downtime_cost_hours != nullptr; };
+  warm_up.ends_on_monday = campaign.measure_options.objectives.service_hours ||
+                           std::ranges::any_of(system.services, is_priced_in_hours);
+  warm_up.cycle_s = follows_calendar ? kWarmUpWeek_s : 0.0;
   warm_up.starts_in_equilibrium =
       std::ranges::all_of(model.reactions, &Model::NamedReaction::follows_calendar) &&
       std::ranges::all_of(model.components, [&](const Component& c) {
@@ -502,18 +517,15 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
   // The pilot watches only components, so it cannot see a reserve run down.
   warm_up.length_s = std::max(warm_up.length_s, 5.0 * longest_aftermath_s(model));
   wait_for_slow_state_changes(system, campaign, warm_up);
-  constexpr double kWeek_s = 7 * 86400.0;
-  const bool follows_calendar =
-      std::ranges::any_of(model.reactions, &Model::NamedReaction::follows_calendar);
+  if (system.distribution_form == DistributionForm::as_written) {
+    warm_up.cycle_s = std::max(warm_up.cycle_s, system.longest_cycle_s);
+    warm_up.length_s = std::max(warm_up.length_s, 2.0 * system.longest_cycle_s);
+  }
   if (system.distribution_form == DistributionForm::memoryless &&
       (follows_calendar || system.has_maintenance_or_experiments)) {
     // A planned event, however rare, first occurs within a week. With exponential times that week
     // is only a mean, so such events stay too frequent for several weeks: warm up for five.
-    warm_up.length_s = std::max(warm_up.length_s, 5.0 * kWeek_s);
-  }
-  if (follows_calendar || campaign.measure_options.objectives.service_hours) {
-    // Round up to whole weeks, so that measurement starts on Monday 00:00, like every run.
-    warm_up.length_s = std::ceil(warm_up.length_s / kWeek_s) * kWeek_s;
+    warm_up.length_s = std::max(warm_up.length_s, 5.0 * kWarmUpWeek_s);
   }
   return warm_up;
 }
@@ -615,24 +627,19 @@ std::optional<std::size_t> mser5_truncation_point(const std::vector<double>& ser
   return best * kValuesPerBatch;
 }
 
-std::optional<double> common_mission_time_s(const Topology& topology) {
-  std::set<double> times_s;
-  for (const TopologyComponent& component : topology.components) {
-    for (const FailureSpec& mode : component.failure_modes()) {
-      if (mode.reliability) times_s.insert(mode.mission_time_s.value_or(kYear_s));
-    }
-  }
-  return times_s.size() == 1 ? std::optional(*times_s.begin()) : std::nullopt;
-}
-
-Campaign default_campaign(const Topology& topology) {
-  Campaign campaign;
-  campaign.measure_options.objectives = topology.objectives;
-  campaign.horizon_s = common_mission_time_s(topology).value_or(kYear_s);
-  return campaign;
+double WarmUp::length_of_run_s(std::uint64_t seed, std::uint32_t run) const {
+  // The sum of two uniform times is exactly uniform over the longest cycle, and nearly so over any
+  // shorter one.
+  const std::uint64_t hash = hash_mix(hash_mix(seed, stable_hash("warm-up")), run);
+  const double total_s = length_s + 2.0 * cycle_s * (to_uniform(hash) + to_uniform(hash_mix(hash)));
+  return ends_on_monday ? std::ceil(total_s / kWarmUpWeek_s) * kWarmUpWeek_s : total_s;
 }
 
 bool can_never_go_down(const System& system, std::size_t service) {
+  const auto is_any = [](const CompiledFailureMode&) { return true; };
+  const CompiledService& compiled = system.services[service];
+  if (compiled.counts_partial_outages && compiled.relevant_components.has_failure_mode(is_any))
+    return false;
   return !system.has_scripted_faults_growth_or_one_offs && !system.has_maintenance_or_experiments &&
          !SignalFallibilityCache(*system.model)(system.services[service].available);
 }

@@ -37,15 +37,23 @@ struct WarmUp {
   /// True if all components start in steady state, so no warm-up is needed.
   bool starts_in_equilibrium = true;
   double length_s = 0.0;  ///< discarded from the start of every run
+  /// If above 0, something repeats with this period or a shorter one. Each run then warms up for a
+  /// further, random time, so that the runs start at all points of each cycle.
+  double cycle_s = 0.0;
+  bool ends_on_monday = false;  ///< at 00:00, so that all runs have the same service hours
   /// False if the pilot runs ended before the transient did; the warm-up is then half their length.
   bool transient_end_found = true;
   std::uint64_t pilot_event_count = 0;  ///< what it cost to find the length
+
+  double length_of_run_s(std::uint64_t seed, std::uint32_t run) const;
+  double mean_length_s() const { return length_s + 2.0 * cycle_s; }
 };
 
 struct Campaign {
   Sampling sampling = Sampling::fixed_run_count;
   std::uint64_t runs = 10'000;
   double horizon_s = kYear_s;
+  bool judges_each_year = false;  ///< see `years_of`
   std::uint64_t seed = 1;
   unsigned threads = 0;  ///< 0: all usable cores
   bool steady_state = false;
@@ -109,12 +117,6 @@ struct Progress {
   /// Runs of rare-event sampling so far. nullopt during plain runs; 0 if no failure can be forced.
   std::optional<std::uint64_t> rare_event_runs = {};
 };
-
-/// Returns the time to which each `reliability` refers; nullopt if there is none, or if they
-/// differ.
-std::optional<double> common_mission_time_s(const Topology& topology);
-/// Returns the default campaign of `nines run`, with the objectives of `topology`.
-Campaign default_campaign(const Topology& topology);
 
 /// Checks that `campaign` suits `system`, and returns its warm-up. Throws std::invalid_argument if
 /// runs must last until an outage that cannot happen, or if there is no steady state to sample.

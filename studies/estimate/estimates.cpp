@@ -9,6 +9,7 @@
 #include "studies/estimate/cost_estimates.hpp"
 #include "studies/estimate/estimators.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
@@ -114,7 +115,7 @@ Estimate estimate_precision_measure(const System& system, const Campaign& campai
     return mean_outages_per_run(summary, service, campaign.confidence);
   }
   if (campaign.precision_measure == "outage_duration_s") {
-    return estimate_ratio(service.downtime_and_outage_sums, campaign.confidence);
+    return estimate_ratio(service.outage_sums(kOutageLengths), campaign.confidence);
   }
   return mean_downtime_per_run_s(system, summary, service, campaign.confidence);
 }
@@ -123,6 +124,9 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
                    EstimateDetail detail) {
   Estimates estimates;
   estimates.rate_basis = choose_rate_basis(system, campaign.horizon_s);
+  // A one-off event shows in its own year.
+  if (years_of(campaign).are_several() && system.yearly_change != YearlyChange::none)
+    estimates.rate_basis.is_per_run = false;
   if (summary.runs == 0) return estimates;
   estimates.assumed_unobserved_outage_length_s = assumed_outage_length_s(system, summary);
   for (std::size_t i = 0; i < system.services.size(); ++i) {

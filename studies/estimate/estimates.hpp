@@ -142,6 +142,13 @@ struct IncidentPhaseShare {
   Estimate share;
 };
 
+/// The means of one year of a run.
+struct YearEstimates {
+  Estimate downtime_s;
+  Estimate unavailability_for_slo;  ///< within the service hours
+  Estimate failed_request_share = {0.0, 0.0, 0.0};
+};
+
 struct ServiceEstimates {
   std::string name;
   /// Set only if this is a request class with its own path, within a service.
@@ -163,11 +170,15 @@ struct ServiceEstimates {
   Estimate availability;
   Estimate nines;  ///< infinite if no downtime was observed
   Estimate downtime_per_year_s;
+  /// The part of the downtime in which the service is down; nullopt if it has no partial outages.
+  std::optional<Estimate> full_outage_per_year_s = {};
+  std::vector<YearEstimates> years;  ///< empty unless a run has several years, and they differ
+  std::optional<Estimate> downtime_in_worst_year_s = {};  ///< that with the highest mean
   /// Downtime in the hours that have a price; nullopt if all hours cost the same.
   std::optional<Estimate> priced_downtime_per_year_s = {};
   Quantiles downtime_quantiles_s;  ///< quantiles of a run's downtime, scaled to a year
   double worst_run_downtime_per_year_s = 0.0;
-  Estimate outages_per_year;
+  Estimate outages_per_year;  ///< this and the other figures of outages count full ones only
   std::optional<Estimate> outage_duration_s;
   std::optional<Quantiles> outage_duration_quantiles_s;
   double longest_outage_s = 0.0;
@@ -213,8 +224,6 @@ struct ServiceEstimates {
   double groups_per_permanent_loss = 1.0;  ///< on average, in the plain runs
   /// Groups that the service uses, as indices in `Estimates::groups`.
   std::vector<std::size_t> group_indices;
-  bool failed_requests_count_against_slo = false;
-  Estimate failed_while_up_in_service_hours = {0.0, 0.0, 0.0};  ///< as a share of the requests
   bool can_fail_requests_in_flight = false;  ///< maintenance cuts off requests, in no time
   std::vector<SamplingWarning> warnings;
   /// True if cut sets or rare-event sampling show that the runs missed no cause.
@@ -225,6 +234,20 @@ struct ServiceEstimates {
   double unsampled_failed_requests_per_year = 0.0;
   MissedByPlainRuns missed_unavailability, missed_failed_requests;
 };
+
+/// Returns the index of the year with the highest mean downtime. `years` must not be empty.
+inline std::size_t worst_year_of(const ServiceEstimates& s) {
+  const auto mean_s = [](const YearEstimates& year) { return year.downtime_s.value; };
+  return static_cast<std::size_t>(std::ranges::max_element(s.years, {}, mean_s) - s.years.begin());
+}
+inline const Estimate& full_outage_time_s(const ServiceEstimates& s) {
+  return s.full_outage_per_year_s ? *s.full_outage_per_year_s : s.downtime_per_year_s;
+}
+/// Returns the share of the downtime that is in partial outages.
+inline double partial_share_of(const ServiceEstimates& s) {
+  const double down_s = s.downtime_per_year_s.value;
+  return down_s > 0 ? std::max(0.0, 1.0 - full_outage_time_s(s).value / down_s) : 0.0;
+}
 
 /// Returns the yearly downtime to which `downtime_cost` applies.
 inline Estimate priced_downtime_s(const ServiceEstimates& service) {
@@ -273,10 +296,16 @@ inline bool fails_requests_while_up(const ServiceEstimates& s) {
   return s.degraded_per_year_s->value > 0 ||
          (s.can_fail_requests_in_flight && s.request_availability->value < 1.0);
 }
-/// True if the share of failed requests is over twice the unavailability.
-inline bool failed_requests_dominate(const ServiceEstimates& s) {
+/// True if over 1.5 times as many requests fail as the downtime suggests: at the peaks of the load,
+/// or while `serves_at_least` calls the service up.
+inline bool failed_requests_exceed_downtime(const ServiceEstimates& s) {
   return fails_requests_while_up(s) &&
-         failed_request_share(s).value_or(Estimate{}).value > 2.0 * s.unavailability.value;
+         failed_request_share(s).value_or(Estimate{}).value > 1.5 * s.unavailability.value;
+}
+/// Returns the length of a full outage that would fail as many requests in a year, at the mean
+/// load.
+inline Estimate failed_request_time_per_year_s(const ServiceEstimates& s) {
+  return scaled(failed_request_share(s).value_or(s.unavailability), kYear_s);
 }
 /// Reports show at most nine nines: a higher estimate says nothing about a real system.
 inline constexpr double kMaxNines = 9.0;
@@ -292,18 +321,16 @@ struct ErrorBudget {
 };
 
 struct ObjectiveEstimate : Objective {
-  Estimate met_probability;  ///< probability that a run, or an SLO window, meets the objective
+  /// Probability that a run, a year or an SLO window meets it; if the years differ, in the worst.
+  Estimate met_probability;
   /// For an SLO or a durability objective: the mean, as a share of what the target allows. Of
-  /// several services, the highest.
+  /// several services or years, the highest.
   std::optional<Estimate> share_used = {};
   /// Set if `required_share` is one of years. Otherwise it is one of runs or windows.
   std::optional<double> years_per_run = {};
-  /// For an availability objective: the probability that both uptime and the share of successful
-  /// requests meet the target. nullopt if failed requests made no difference in any run.
-  std::optional<Estimate> met_probability_with_requests = {};
-  /// For an availability objective: the mean share of failed requests exceeds the error budget, and
-  /// downtime alone does not explain that.
-  bool failed_requests_exceed_error_budget = false;
+  /// If the years differ: the first, from 1, whose mean or share is beyond the limit.
+  std::optional<std::size_t> first_missed_year = {};
+  bool is_of_worst_year = false;
   std::optional<ErrorBudget> error_budget = {};  ///< for availability and request objectives
   /// The runs were too few, or may lack outages or losses that would miss the objective.
   bool has_too_few_runs = false;
@@ -319,12 +346,9 @@ struct ObjectiveEstimate : Objective {
 
   std::optional<EventVerdict> event_verdict = {};  ///< for an RTO or RPO, if events were tried
 
-  const Estimate& effective_met_probability() const {
-    return met_probability_with_requests ? *met_probability_with_requests : met_probability;
-  }
   /// Returns the figure to which `required_share` applies. The years of a run count as independent.
   Estimate share_met() const {
-    return map_increasing(effective_met_probability(),
+    return map_increasing(met_probability,
                           [&](double p) { return std::pow(p, 1.0 / years_per_run.value_or(1.0)); });
   }
   Estimate share_missed() const {

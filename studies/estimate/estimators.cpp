@@ -12,17 +12,23 @@ double assumed_outage_length_s(const System& system, const RunsSummary& summary)
 
 Estimate mean_downtime_per_run_s(const System& system, const RunsSummary& summary,
                                  const ServiceSummary& service, double confidence) {
+  BivariateRunSums sums = service.downtime_and_outage_sums;
+  sums.runs_added = service.runs_with_downtime;
+  return mean_downtime_per_run_s(system, summary, service, sums, confidence);
+}
+
+Estimate mean_downtime_per_run_s(const System& system, const RunsSummary& summary,
+                                 const ServiceSummary& service, const BivariateRunSums& part,
+                                 double confidence) {
   const double unobserved_s =
       service.assumed_unobserved_outage_s.value_or(assumed_outage_length_s(system, summary));
-  if (!(service.downtime_and_outage_sums.x > 0)) {
+  if (!(part.x > 0))
     return {0.0, 0.0, zero_event_upper_bound(summary.runs, confidence) * unobserved_s};
-  }
   // Widen the confidence interval to allow for one more outage, of the largest observed or the
   // assumed length. It then matches the upper limit used when no outage was seen, and allows for
   // long outages even if the runs saw only short ones.
-  return estimate_mean(service.downtime_and_outage_sums.x, service.downtime_and_outage_sums.xx,
-                       std::max(service.downtime_and_outage_sums.max_x, unobserved_s),
-                       service.runs_with_downtime, summary.runs, confidence);
+  return estimate_mean(part.x, part.xx, std::max(part.max_x, unobserved_s), part.runs_added,
+                       summary.runs, confidence);
 }
 
 Estimate mean_outages_per_run(const RunsSummary& summary, const ServiceSummary& service,

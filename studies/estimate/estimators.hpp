@@ -12,6 +12,10 @@ namespace nines {
 double assumed_outage_length_s(const System& system, const RunsSummary& summary);
 Estimate mean_downtime_per_run_s(const System& system, const RunsSummary& summary,
                                  const ServiceSummary& service, double confidence);
+/// The same for a part of the downtime, such as that of one year.
+Estimate mean_downtime_per_run_s(const System& system, const RunsSummary& summary,
+                                 const ServiceSummary& service, const BivariateRunSums& part,
+                                 double confidence);
 Estimate mean_outages_per_run(const RunsSummary& summary, const ServiceSummary& service,
                               double confidence);
 Quantiles estimate_quantiles(const DurationsWithCensoring& times, double confidence);

@@ -5,6 +5,7 @@
 #include <limits>
 #include <set>
 
+#include "models/measures/failed_share.hpp"
 #include "models/mechanisms/failures/reserve.hpp"
 
 namespace nines {
@@ -183,14 +184,27 @@ bool FailureInjectionTrial::undo_by_repair(const std::vector<FailureModeId>& mod
          state.down_reason_counts == healthy.down_reason_counts;
 }
 
+double FailureInjectionTrial::added_failed_share(const CompiledService& service) const {
+  return failed_share(service, run_with_failure_) - failed_share(service, healthy_run_);
+}
+
+void FailureInjectionTrial::count_lasting_impairments() {
+  for (FailureTrialOutcome& outcome : outcomes_) {
+    if (outcome.impaired_s > (1.0 + 1e-7) * kLastingOutage_s)
+      outcome.downtime_s = outcome.impaired_s;
+  }
+}
+
 void FailureInjectionTrial::add_downtime(double until_s) {
   const double step_s = until_s - run_with_failure_.current_state().now_s;
   for (std::size_t s = 0; step_s > 0 && s < services_.size(); ++s) {
     if (run_with_failure_.value(services_[s]->available)) {
-      outcomes_[s].ridden_through_s += step_s;
+      (added_failed_share(*services_[s]) > kOutageShare ? outcomes_[s].impaired_s
+                                                        : outcomes_[s].ridden_through_s) += step_s;
       continue;
     }
     FailureTrialOutcome& outcome = outcomes_[s];
+    outcome.impaired_s += step_s;
     outcome.downtime_s += step_s;
     if (const auto& fleet = services_[s]->fleet) {
       outcome.most_guests_down =
@@ -222,8 +236,10 @@ void FailureInjectionTrial::classify_outcome(const CompiledService& service,
     if (service.fleet) outcome.guests_left_down = service.fleet->count(run_with_failure_);
     outcome.awaited_recovery_step = current_wait_reason(service, run_with_failure_);
     outcome.has_evicted_component_without_host = has_unplaced_component(service, run_with_failure_);
-    outcome.is_overloaded =
-        !service.failed_requests_count_against_slo && serves_some(run_with_failure_);
+    outcome.is_overloaded = !service.counts_partial_outages && serves_some(run_with_failure_);
+  } else if (added_failed_share(service) > kOutageShare) {
+    outcome.stays_down = true;
+    outcome.failed_share = failed_share(service, run_with_failure_);
   }
   if (outcome.ridden_through_s > 0 &&
       !(outcome.stays_down && has_any_reserve_run_out(model_, run_with_failure_)))
@@ -238,6 +254,7 @@ const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_until_repair
   outcomes_.assign(services_.size(), {});
   for (const FailureModeId mode : modes) run_with_failure_.inject_failure(mode);
   run_until_settled(run_with_failure_, [&](double next_s) { add_downtime(next_s); });
+  count_lasting_impairments();
   return outcomes_;
 }
 
@@ -254,6 +271,7 @@ const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_permanently(
   has_reacted_to_failure_ = run_with_failure_.event_and_wake_count() != work_before;
   if (has_reacted_to_failure_)
     run_until_settled(run_with_failure_, [&](double next_s) { add_downtime(next_s); });
+  count_lasting_impairments();
   for (std::size_t s = 0; s < services_.size(); ++s) classify_outcome(*services_[s], outcomes_[s]);
   for (const FailureModeId mode : modes)
     draws_.set_event_suppressed(model_.event_source(mode), false);

@@ -18,6 +18,8 @@ struct FailureTrialOutcome {
   DowntimePhase awaited_recovery_step = DowntimePhase::none;
   double recovery_step_ended_s = 0.0;  ///< `downtime_s` when that step was last awaited
   bool is_overloaded = false;          ///< the service stays down but serves some requests
+  double failed_share = 0.0;  ///< if above 0, it stays down only by failing this share of requests
+  double impaired_s = 0.0;    ///< the time in full outages, and in lasting partial ones
   bool has_evicted_component_without_host =
       false;  ///< the service stays down and an evicted component has no host
   /// If the service stays down after a reserve ran out: for how long it stayed up before.
@@ -77,7 +79,10 @@ class FailureInjectionTrial {
   bool has_recovery_timer_pending(const Simulator& run) const;
   /// Repairs `modes` and lets the system recover. Returns true if it is then in the healthy state.
   bool undo_by_repair(const std::vector<FailureModeId>& modes);
+  /// Returns how much larger a share of the requests fails than in the healthy run.
+  double added_failed_share(const CompiledService& service) const;
   void add_downtime(double until_s);
+  void count_lasting_impairments();
   void classify_outcome(const CompiledService& service, FailureTrialOutcome& outcome) const;
 
   const Model& model_;

@@ -60,6 +60,7 @@ struct Incident {
 
   // Its parts of the yearly figures. What needs a second failure counts for the combination.
   double downtime_per_year_s = 0.0;
+  bool may_be_partial = false;  ///< some of that downtime may be outside its outages
   double outages_per_year = 0.0;
   double lost_writes_per_year = 0.0;
   double data_losses_per_year = 0.0;  ///< of all replicas

@@ -94,12 +94,13 @@ ExactValue exact_mean_if_outages_occur(const ExactService& x) {
 std::vector<ServiceMeasure> make_outage_measures() {
   using X = ExactService;
   return {
-      {{"unavailability", "unavailability", "Share of the time that the service is down.",
+      {{"unavailability", "unavailability",
+        "Share of the time that the service is down. A partial outage counts by the share of "
+        "requests that fail.",
         MeasureKind::share},
        full_horizon_measure_fields<&S::unavailability>,
        [](const X& x) { return ExactValue(x.unavailability); }},
-      {{"availability", "availability", "Share of the time that the service is up.",
-        MeasureKind::share, true},
+      {{"availability", "availability", "One minus the unavailability.", MeasureKind::share, true},
        full_horizon_measure_fields<&S::availability>,
        [](const X& x) { return ExactValue(1.0 - x.unavailability); }},
       {{"nines", "nines", "Availability as a number of nines: 99.9 % is 3.", MeasureKind::amount,
@@ -112,10 +113,22 @@ std::vector<ServiceMeasure> make_outage_measures() {
                                    &S::worst_run_downtime_per_year_s>,
        kExactPerYear<&X::unavailability>,
        {nullptr, true, "largest"}},
-      {{"outages_per_year", "outages", "Number of outages per year.", MeasureKind::count_per_year},
+      {{"downtime_in_worst_year_s", "downtime in the worst year",
+        "Downtime in the year with the highest mean, if the years of a run differ.",
+        MeasureKind::time},
+       kFieldsOf<&S::downtime_in_worst_year_s>},
+      {{"full_outage_per_year_s", "downtime in full outages",
+        "The part of the downtime per year in which the service is fully down.",
+        MeasureKind::time_per_year},
+       kFieldsOf<&S::full_outage_per_year_s>,
+       [](const X& x) {
+         return x.counts_partial_outages ? exact_per_year(x.full_unavailability) : std::nullopt;
+       }},
+      {{"outages_per_year", "outages", "Number of full outages per year.",
+        MeasureKind::count_per_year},
        full_horizon_measure_fields<&S::outages_per_year>,
        kExactPerYear<&X::outages_per_s>},
-      {{"outage_duration_s", "outage duration", "Duration of an outage.", MeasureKind::time},
+      {{"outage_duration_s", "outage duration", "Duration of a full outage.", MeasureKind::time},
        full_horizon_measure_fields<&S::outage_duration_s, &S::outage_duration_quantiles_s,
                                    &S::longest_outage_s>,
        exact_mean_if_outages_occur<&X::mean_outage_s>,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/mechanisms/failures/experiment.hpp"
+#include "studies/estimate/period.hpp"
 
 namespace nines {
 namespace {
@@ -20,70 +21,87 @@ std::uint64_t runs_with_violation(ViolationKind violation, const ServiceSummary&
                                  static_cast<std::uint32_t>(violation));
 }
 
-/// What counts against an SLO of one service, as shares of the time and of the requests.
-struct CountedShares {
-  Estimate downtime = {0.0, 0.0, 0.0};
-  Estimate failed_requests = {0.0, 0.0, 0.0};
-};
-
-CountedShares shares_counted_against_slo(const Objective& slo, const ServiceEstimates& s) {
-  const Estimate failed = failed_request_share(s).value_or(Estimate{0.0, 0.0, 0.0});
-  if (slo.kind == ObjectiveKind::requests) return {.failed_requests = failed};
+/// Returns the share of the time, or of the requests, that counts against an SLO of one service.
+Estimate share_counted_against(const Objective& slo, const ServiceEstimates& s) {
+  if (slo.kind == ObjectiveKind::requests)
+    return failed_request_share(s).value_or(Estimate{0.0, 0.0, 0.0});
   const auto in_hours =
       std::ranges::find(s.extra_measures, &kAvailabilityInServiceHours, &MeasureEstimate::measure);
-  if (!slo.service_hours || in_hours == s.extra_measures.end()) {
-    if (!s.failed_requests_count_against_slo || !fails_requests_while_up(s))
-      return {s.unavailability};
-    return {s.unavailability, failed};
-  }
-  const Estimate down =
-      s.no_downtime_seen
-          ? s.unavailability
-          : map_decreasing(in_hours->estimate, [](double available) { return 1.0 - available; });
-  const Estimate& more = s.failed_while_up_in_service_hours;
-  return {down, {down.value + more.value, down.low + more.low, down.high + more.high}};
+  if (!slo.service_hours || in_hours == s.extra_measures.end() || s.no_downtime_seen)
+    return s.unavailability;
+  return map_decreasing(in_hours->estimate, [](double available) { return 1.0 - available; });
 }
 
-/// Returns the share of the SLO windows without a breach of `kind`. Windows of one run may be
-/// correlated, so the confidence interval treats each run as one cluster.
-Estimate share_of_windows_met(const Campaign& campaign, std::uint64_t runs,
-                              const ServiceSummary& service, ViolationKind kind) {
-  BivariateRunSums breaches;
-  const auto by_kind = service.extra_measure_sums.find(kBreachedWindows);
-  if (by_kind != service.extra_measure_sums.end() &&
-      by_kind->second.contains(static_cast<std::uint32_t>(kind)))
-    breaches = by_kind->second.at(static_cast<std::uint32_t>(kind));
-  const auto per_run = static_cast<double>(
-      whole_window_count(campaign.horizon_s, *campaign.measure_options.objectives.window_s));
-  const double windows = per_run * static_cast<double>(runs);
-  return map_decreasing(
-      estimate_share_of_total(breaches, windows, windows * per_run, runs, campaign.confidence),
-      [](double breached) { return 1.0 - breached; });
+void note_missed_year(std::size_t year, ObjectiveEstimate& objective) {
+  objective.first_missed_year = std::min(year + 1, objective.first_missed_year.value_or(SIZE_MAX));
 }
 
-/// Replaces the per-run probabilities of an SLO with those per window.
-void judge_per_window(const Campaign& campaign, const RunsSummary& summary,
-                      const std::vector<ServiceEstimates>& services, ObjectiveEstimate& slo) {
+ViolationKind violation_kind_of(const Objective& objective) {
   using enum ViolationKind;
-  const bool is_for_all = slo.subject.empty();
-  const auto service = is_for_all
-                           ? services.begin()
-                           : std::ranges::find(services, slo.subject, &ServiceEstimates::name);
-  const auto met = [&](ViolationKind of_all, ViolationKind of_one) {
-    return share_of_windows_met(
-        campaign, summary.runs,
-        summary.service(static_cast<std::size_t>(service - services.begin())),
-        is_for_all ? of_all : of_one);
-  };
-  slo.met_probability_with_requests.reset();
-  if (slo.kind == ObjectiveKind::requests) {
-    slo.met_probability = met(requests_any_service, requests);
-    return;
+  const bool is_for_all = objective.subject.empty();
+  switch (objective.kind) {
+    case ObjectiveKind::availability:
+      return is_for_all ? availability_any_service : availability;
+    case ObjectiveKind::requests:
+      return is_for_all ? requests_any_service : requests;
+    case ObjectiveKind::rto:
+      return is_for_all ? rto_any_service : rto;
+    default:
+      return objective.kind == ObjectiveKind::rpo_writes ? rpo_writes : rpo_time;
   }
-  slo.met_probability = met(availability_any_service, availability);
-  const Estimate with_requests = met(availability_by_requests_any, availability_by_requests);
-  if (with_requests.value < slo.met_probability.value)
-    slo.met_probability_with_requests = with_requests;
+}
+
+/// Returns the share of the years or SLO windows that miss `objective`, in one year or `kAllYears`.
+/// Those of one run may be correlated, so the confidence interval treats each run as one cluster.
+Estimate share_of_periods_missed(const Campaign& campaign, std::uint64_t runs,
+                                 const ServiceSummary& service, const Objective& objective,
+                                 std::size_t year) {
+  const Years years = years_of(campaign);
+  const auto periods_before = [&](std::size_t end) {
+    return objective.window_s ? whole_window_count(years.start_s(end), *objective.window_s) : end;
+  };
+  const auto per_run =
+      static_cast<double>(year == kAllYears ? periods_before(years.count)
+                                            : periods_before(year + 1) - periods_before(year));
+  if (per_run == 0) return {0.0, 0.0, 0.0};
+  const BivariateRunSums missed = sums_for_key(
+      service.extra_measure_sums, objective.window_s ? kBreachedWindows : kViolatingYears,
+      violation_key(violation_kind_of(objective), year));
+  const double periods = per_run * static_cast<double>(runs);
+  return per_run == 1 ? estimate_proportion(missed.x, periods, campaign.confidence)
+                      : estimate_share_of_total(missed, periods, periods * per_run, runs,
+                                                campaign.confidence);
+}
+
+/// Replaces the probability per run with that per SLO window or year; if the years differ, with
+/// that of the worst.
+void judge_per_period(const System& system, const Campaign& campaign, const RunsSummary& summary,
+                      ObjectiveEstimate& objective) {
+  const Years years = years_of(campaign);
+  const bool do_years_differ = years.are_several() && system.yearly_change != YearlyChange::none;
+  if (objective.kind == ObjectiveKind::experiments ||
+      !(objective.window_s || do_years_differ || (years.are_several() && objective.is_slo())))
+    return;
+  const auto service =
+      objective.subject.empty()
+          ? system.services.begin()
+          : std::ranges::find(system.services, objective.subject, &CompiledService::name);
+  const auto missed_in = [&](std::size_t year) {
+    return share_of_periods_missed(
+        campaign, summary.runs,
+        summary.service(static_cast<std::size_t>(service - system.services.begin())), objective,
+        year);
+  };
+  std::vector<Estimate> by_year;
+  for (std::size_t year = 0; do_years_differ && year < years.count; ++year) {
+    by_year.push_back(missed_in(year));
+    if (by_year.back().value > 1.0 - objective.required_share) note_missed_year(year, objective);
+  }
+  objective.is_of_worst_year = do_years_differ;
+  objective.met_probability = map_decreasing(
+      do_years_differ ? highest_of(by_year, campaign.confidence) : missed_in(kAllYears),
+      [](double missed) { return 1.0 - missed; });
+  if (!objective.window_s) objective.years_per_run = 1.0;
 }
 
 bool has_assumed_outage_length(const System& system, const Objectives& targets,
@@ -115,22 +133,25 @@ void evaluate_objective_means(const Campaign& campaign,
                               ObjectiveEstimate& objective) {
   if (!objective.is_slo()) return;
   Estimate used{0.0, 0.0, 0.0};
-  objective.failed_requests_exceed_error_budget = false;
   for (const ServiceEstimates& s : services) {
     const auto own = campaign.measure_options.objectives.find(objective.kind, s.name);
     if (!own || s.parent_service_index ||
         (!objective.subject.empty() && s.name != objective.subject))
       continue;
     const double budget = 1.0 - own->target;
-    const auto [down, failed] = shares_counted_against_slo(objective, s);
-    used = larger_of(used, scaled(larger_of(down, failed), 1.0 / budget));
-    objective.failed_requests_exceed_error_budget |=
-        objective.kind == ObjectiveKind::availability && failed.value > budget &&
-        (down.value <= budget || failed.value - down.value > budget);
+    used = larger_of(used, scaled(share_counted_against(objective, s), 1.0 / budget));
+    std::vector<Estimate> by_year;
+    for (const YearEstimates& year : s.years) {
+      const bool is_of_requests = objective.kind == ObjectiveKind::requests;
+      by_year.push_back(scaled(
+          is_of_requests ? year.failed_request_share : year.unavailability_for_slo, 1.0 / budget));
+      if (by_year.back().value > 1.0) note_missed_year(by_year.size() - 1, objective);
+    }
+    if (!by_year.empty()) used = larger_of(used, highest_of(by_year, campaign.confidence));
   }
   objective.share_used = used;
   ErrorBudget& budget = objective.error_budget.emplace();
-  budget.window_s = objective.window_s.value_or(campaign.horizon_s);
+  budget.window_s = objective.window_s.value_or(years_of(campaign).length_s);
   if (objective.kind == ObjectiveKind::availability)
     budget.allowed_downtime_s = objective.allowed_downtime_s(budget.window_s);
 }
@@ -138,9 +159,7 @@ void evaluate_objective_means(const Campaign& campaign,
 VerdictReason judge_runs(const ObjectiveEstimate& o) {
   const Verdict on_mean = o.share_used ? verdict_on_limit(*o.share_used, 1.0) : Verdict::met;
   const Verdict on_share = verdict_on_limit(o.share_missed(), 1.0 - o.required_share);
-  if (on_mean == Verdict::missed)
-    return o.failed_requests_exceed_error_budget ? VerdictReason::failed_requests
-                                                 : VerdictReason::mean;
+  if (on_mean == Verdict::missed) return VerdictReason::mean;
   if (on_share == Verdict::missed) return VerdictReason::share;
   if (on_mean == Verdict::not_shown) return VerdictReason::mean_undecided;
   return on_share == Verdict::not_shown ? VerdictReason::share_undecided : VerdictReason::none;
@@ -174,8 +193,7 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
   const std::vector<ServiceEstimates>& services = estimates.services;
   const Objectives& targets = campaign.measure_options.objectives;
   std::vector<ObjectiveEstimate> objectives;
-  const auto add = [&](const std::optional<Objective>& objective, std::uint64_t missed,
-                       std::uint64_t missed_only_by_requests = 0) {
+  const auto add = [&](const std::optional<Objective>& objective, std::uint64_t missed) {
     if (!objective) return;
     const auto runs = static_cast<double>(summary.runs);
     objectives.push_back({*objective, estimate_proportion(runs - static_cast<double>(missed), runs,
@@ -190,16 +208,11 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
       objectives.back().years_per_run = campaign.horizon_s / kYear_s;
     objectives.back().has_assumed_outage_length =
         has_assumed_outage_length(system, targets, *objective);
+    judge_per_period(system, campaign, summary, objectives.back());
     evaluate_objective_means(campaign, services, objectives.back());
-    if (objective->window_s)
-      return judge_per_window(campaign, summary, services, objectives.back());
-    if (missed_only_by_requests == 0) return;
-    objectives.back().met_probability_with_requests = estimate_proportion(
-        runs - static_cast<double>(missed + missed_only_by_requests), runs, campaign.confidence);
   };
   const ServiceSummary& first = summary.services.front();
-  add(targets.find(availability), summary.runs_missing_availability_slo,
-      runs_with_violation(ViolationKind::availability_by_requests_any, first));
+  add(targets.find(availability), summary.runs_missing_availability_slo);
   add(targets.find(requests), runs_with_violation(ViolationKind::requests_any_service, first));
   add(targets.find(rto), summary.runs_missing_rto);
   add(targets.find(rpo_writes), summary.runs_missing_rpo_writes);
@@ -225,9 +238,8 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     if (services[s].parent_service_index) continue;
     const std::string& name = services[s].name;
     const ServiceSummary& sums = summary.service(s);
-    add(targets.find(availability, name), runs_with_violation(ViolationKind::availability, sums),
-        runs_with_violation(ViolationKind::availability_by_requests, sums));
-    if (system.services[s].has_load)
+    add(targets.find(availability, name), runs_with_violation(ViolationKind::availability, sums));
+    if (system.services[s].has_workload)
       add(targets.find(requests, name), runs_with_violation(ViolationKind::requests, sums));
     add(targets.find(rto, name), runs_with_violation(ViolationKind::rto, sums));
   }

@@ -8,6 +8,7 @@
 #include "studies/estimate/cause_shares.hpp"
 #include "studies/estimate/estimators.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/period.hpp"
 
 namespace nines {
 namespace {
@@ -22,7 +23,8 @@ double nines_of(double unavailability) {
 Estimate mean_time_between_outages(const RunsSummary& summary, const ServiceSummary& service,
                                    const Estimate& outages_per_run, double confidence) {
   const auto runs = static_cast<double>(summary.runs);
-  const double up_s = summary.total_simulated_s - service.downtime_and_outage_sums.x;
+  const BivariateRunSums full = service.outage_sums(kFullOutages);
+  const double up_s = summary.total_simulated_s - full.x;
   if (service.runs_with_outage < 100) {
     return {up_s / service.outage_counts.x, up_s / runs / outages_per_run.high,
             outages_per_run.low > 0 ? up_s / runs / outages_per_run.low : HUGE_VAL};
@@ -32,10 +34,9 @@ Estimate mean_time_between_outages(const RunsSummary& summary, const ServiceSumm
   BivariateRunSums pairs;
   pairs.x = up_s;
   pairs.y = service.outage_counts.x;
-  pairs.xx = runs * horizon_s * horizon_s - 2.0 * horizon_s * service.downtime_and_outage_sums.x +
-             service.downtime_and_outage_sums.xx;
+  pairs.xx = runs * horizon_s * horizon_s - 2.0 * horizon_s * full.x + full.xx;
   pairs.yy = service.outage_counts.xx;
-  pairs.xy = horizon_s * service.outage_counts.x - service.downtime_and_outage_sums.xy;
+  pairs.xy = horizon_s * service.outage_counts.x - full.xy;
   pairs.runs_added = summary.runs;
   return estimate_ratio(pairs, confidence);
 }
@@ -131,13 +132,8 @@ void estimate_first_outage(const Campaign& campaign, const RunsSummary& summary,
 Estimate downtime_within_weekly_hours(const System& system, const RunsSummary& summary,
                                       const ServiceSummary& service, std::string_view key,
                                       double confidence) {
-  const auto found = service.extra_measure_sums.find(std::string(key));
-  ServiceSummary hours_summary;
-  if (found != service.extra_measure_sums.end())
-    hours_summary.downtime_and_outage_sums = found->second.at(0);
-  hours_summary.assumed_unobserved_outage_s = service.assumed_unobserved_outage_s;
-  hours_summary.runs_with_downtime = hours_summary.downtime_and_outage_sums.runs_added;
-  return mean_downtime_per_run_s(system, summary, hours_summary, confidence);
+  return mean_downtime_per_run_s(system, summary, service,
+                                 sums_for_key(service.extra_measure_sums, key), confidence);
 }
 
 void add_service_hours_estimates(const System& system, const RunsSummary& summary,
@@ -150,12 +146,6 @@ void add_service_hours_estimates(const System& system, const RunsSummary& summar
       {&kAvailabilityInServiceHours,
        map_decreasing(down_s, [&](double x) { return 1.0 - std::min(1.0, x / service_time_s); }),
        {}});
-  const auto failed = service.extra_measure_sums.find(kFailedRequestsInServiceHours);
-  if (failed == service.extra_measure_sums.end()) return;
-  const BivariateRunSums& sums = failed->second.at(0);
-  out.failed_while_up_in_service_hours =
-      scaled(estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, summary.runs, confidence),
-             1.0 / service_time_s);
 }
 
 /// Adds the distributions of downtime, outage duration, time between outages and outage count.
@@ -195,8 +185,15 @@ void add_downtime_estimates(const System& system, const RunsSummary& summary,
       map_increasing(down_s, [span_s](double x) { return std::min(1.0, x / span_s); });
   out.availability = map_decreasing(out.unavailability, [](double u) { return 1.0 - u; });
   out.nines = map_decreasing(out.unavailability, nines_of);
-  out.downtime_per_year_s = scaled(down_s, per_year);
+  out.downtime_per_year_s =
+      map_increasing(scaled(down_s, per_year), [](double x) { return std::min(x, kYear_s); });
   out.worst_run_downtime_per_year_s = service.downtime_per_run_s.max_value() * per_year;
+}
+
+Estimate full_outage_s(const System& system, const RunsSummary& summary,
+                       const ServiceSummary& service, double confidence) {
+  return mean_downtime_per_run_s(system, summary, service, service.outage_sums(kFullOutages),
+                                 confidence);
 }
 
 }  // namespace
@@ -214,7 +211,6 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   ServiceEstimates out;
   out.name = compiled.name;
   out.parent_service_index = compiled.parent_service_index;
-  out.failed_requests_count_against_slo = compiled.failed_requests_count_against_slo;
   out.can_fail_requests_in_flight = !compiled.in_flight_failures.empty();
   out.measures_write_latency = compiled.measures_write_latency;
   out.is_never_repaired = !campaign.steady_state && !system.has_maintenance_or_experiments &&
@@ -227,12 +223,15 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   if (out.until_first_outage) return out;
 
   add_downtime_estimates(system, summary, service, confidence, span_s, per_year, out);
+  if (compiled.counts_partial_outages)
+    out.full_outage_per_year_s =
+        scaled(full_outage_s(system, summary, service, confidence), per_year);
+  estimate_years(system, campaign, summary, service, out);
 
   const Estimate outages = mean_outages_per_run(summary, service, confidence);
   out.outages_per_year = scaled(outages, per_year);
   if (service.outage_counts.x > 0) {
-    BivariateRunSums lengths = service.downtime_and_outage_sums;
-    out.outage_duration_s = estimate_ratio(lengths, confidence);
+    out.outage_duration_s = estimate_ratio(service.outage_sums(kOutageLengths), confidence);
     out.longest_outage_s = service.outage_durations_s.max_value();
     out.time_between_outages_s = mean_time_between_outages(summary, service, outages, confidence);
   }
@@ -244,7 +243,7 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
         estimate_proportion(runs - static_cast<double>(service.runs_down_at_sample_time[k]), runs,
                             confidence));
   }
-  if (compiled.has_load && service.offered_requests > 0) {
+  if (compiled.has_workload && service.offered_requests > 0) {
     estimate_requests(system, compiled, summary, service, confidence, detail, out);
   }
   if (compiled.sessions) estimate_sessions(*compiled.sessions, summary, service, confidence, out);

@@ -94,7 +94,9 @@ class WorstSingleFailureCollector {
               ? Message({outcome.awaited_recovery_step == DowntimePhase::no_room,
                          "{} of {} guests find no room", "{} of {} guests stay down"},
                         outcome.guests_left_down.down, outcome.guests_left_down.total)
-          : outcome.is_overloaded ? "the remaining members have too little capacity"
+          : outcome.failed_share > 0 ? Message("{} % of requests fail until it is repaired",
+                                               std::lround(100.0 * outcome.failed_share))
+          : outcome.is_overloaded    ? "the remaining members have too little capacity"
           : outcome.has_evicted_component_without_host ? "no other host has room or is allowed"
           : outcome.awaited_recovery_step == DowntimePhase::log_full
               ? "the replication log fills up"

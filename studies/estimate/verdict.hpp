@@ -26,9 +26,8 @@ enum class VerdictReason : unsigned char {
   not_computed,           ///< the command cannot judge it
   // It is missed.
   mean,
-  failed_requests,  ///< the mean, because of requests that fail while the service is up
-  share,            ///< too few years or windows meet it
-  event,            ///< a covered single event misses it
+  share,  ///< too few years or windows meet it
+  event,  ///< a covered single event misses it
   rule,
 };
 
@@ -59,7 +58,7 @@ inline constexpr std::array kVerdictReasonKeys{"none",
                                                "unknown_outage_length",
                                                "not_computed",
                                                "mean",
-                                               "failed_requests",
+
                                                "share",
                                                "event",
                                                "rule"};

@@ -45,7 +45,10 @@ void RequestMetricsAccumulator::add(const ServiceStateMetrics& numbers, double p
   const double unserved_per_s = numbers.offered_per_s - numbers.served_per_s;
   if (unserved_per_s > 0) {
     sums_.failed_requests_per_s += probability * unserved_per_s;
-    if (numbers.available > 0) sums_.degraded_fraction += probability;
+    if (numbers.available > 0) {
+      sums_.degraded_fraction += probability;
+      partial_unavailability_ += probability * numbers.failed_share();
+    }
   }
   if (std::isinf(numbers.mean_response_s)) {
     sums_.saturated_fraction += probability;
@@ -61,18 +64,22 @@ void RequestMetricsAccumulator::add_in_flight_failures(const CompiledService& se
   for (const CompiledService::InFlightFailures& failures : service.in_flight_failures) {
     const double failed_per_s = rewards_per_s[index(failures.requests)];
     sums_.failed_requests_per_s += failed_per_s;
-    if (failed_per_s > 0) sums_.fails_requests_in_flight = true;
+    in_flight_per_s_ += failed_per_s;
   }
 }
 
-ExactService::LoadMetrics RequestMetricsAccumulator::metrics() const {
-  ExactService::LoadMetrics result = sums_;
+void RequestMetricsAccumulator::add_to(const CompiledService& service, ExactService& out) const {
+  out.counts_partial_outages = service.counts_partial_outages;
+  if (service.counts_partial_outages)
+    out.unavailability =
+        std::min(1.0, out.unavailability + partial_unavailability_ + in_flight_share());
+  if (!service.has_workload) return;
+  ExactService::LoadMetrics& result = out.load.emplace(sums_);
   result.failed_requests_per_s = std::min(result.failed_requests_per_s, offered_per_s_);
   result.unserved_fraction =
       offered_per_s_ > 0 ? result.failed_requests_per_s / offered_per_s_ : 0.0;
   if (finite_response_requests_per_s_ > 0)
     result.mean_response_s = rate_weighted_response_time_sum_ / finite_response_requests_per_s_;
-  return result;
 }
 
 ExactGroup make_exact_group(const CompiledGroup& group,

@@ -43,6 +43,8 @@ struct ExactService {
   std::string name;
   std::optional<std::size_t> parent_service;
   double unavailability = 0.0;
+  double full_unavailability = 0.0;  ///< without partial outages
+  bool counts_partial_outages = false;
   double outages_per_s = 0.0;
   std::optional<double> mean_time_to_first_outage_s;  ///< infinite if an outage may never occur
   std::vector<double> point_unavailability;  ///< at each of `ExactSolverOptions::time_points_s`
@@ -62,7 +64,6 @@ struct ExactService {
     double unserved_fraction = 0.0;  ///< fraction of offered requests
     double stale_reads_per_s = 0.0;
     double failed_requests_per_s = 0.0;
-    bool fails_requests_in_flight = false;
     double saturated_fraction = 0.0;  ///< fraction of time with a saturated queue
     std::optional<double> mean_response_s;
   };
@@ -78,8 +79,8 @@ struct ExactService {
   /// Largest first. Empty unless the system was solved as a single chain without lumping.
   std::vector<CutSetShare> downtime_by_cut_set;
 
-  double mean_outage_s() const { return unavailability / outages_per_s; }
-  double mean_uptime_s() const { return (1.0 - unavailability) / outages_per_s; }
+  double mean_outage_s() const { return full_unavailability / outages_per_s; }
+  double mean_uptime_s() const { return (1.0 - full_unavailability) / outages_per_s; }
 };
 
 struct ExactGroup {

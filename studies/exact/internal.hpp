@@ -23,9 +23,15 @@ class RequestMetricsAccumulator {
   /// Adds the requests in flight that maintenance cuts off. `rewards_per_s` is by measure.
   void add_in_flight_failures(const CompiledService& service,
                               const std::vector<double>& rewards_per_s);
-  ExactService::LoadMetrics metrics() const;
+  /// Adds the partial outages to `out`, and the request metrics if there is a workload.
+  void add_to(const CompiledService& service, ExactService& out) const;
+  double in_flight_share() const {
+    return in_flight_per_s_ > 0 ? in_flight_per_s_ / offered_per_s_ : 0.0;
+  }
 
  private:
+  double partial_unavailability_ = 0.0;
+  double in_flight_per_s_ = 0.0;
   ExactService::LoadMetrics sums_;
   double offered_per_s_ = 0.0;
   /// Served requests that have a finite response time.

@@ -192,7 +192,7 @@ ExactService combine_modules_for_service(
   out.name = service.name;
   out.parent_service = service.parent_service_index;
   const SignalUnavailability availability = combine_marginals(model, steady, service.available);
-  out.unavailability = availability.p_false;
+  out.unavailability = out.full_unavailability = availability.p_false;
   out.outages_per_s = availability.failures_per_s;
   for (const MarginalsByLeafSignal& m : transient_marginals)
     out.point_unavailability.push_back(combine_marginals(model, m, service.available).p_false);
@@ -204,7 +204,7 @@ ExactService combine_modules_for_service(
                    service.has_response_times);
         });
     sums.add_in_flight_failures(service, rewards);
-    out.load = sums.metrics();
+    sums.add_to(service, out);
   }
   if (service.sessions) {
     const double open =

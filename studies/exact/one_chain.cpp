@@ -34,7 +34,8 @@ struct StateSummary {
       request_metrics;  ///< by service; zeros for a service without load
   /// One flag per group (in split brain), followed by one per service (accepts new sessions).
   std::vector<std::uint8_t> split_brain_and_session_flags;
-  std::vector<std::vector<CutSet>> cut_sets;  ///< by service; empty while it is available
+  std::vector<std::vector<CutSet>> cut_sets;  ///< by service; empty while it has no downtime
+  std::vector<double> share_down;             ///< by service: 1, or the share of a partial outage
 };
 
 /// Assigns a value to each state, and stores equal values only once.
@@ -91,6 +92,13 @@ class StateSummaryRecorder final : public StateVisitor {
         summary.cut_sets.back() =
             cut_finder_.minimal_cuts(s, cut_finder_.down_components(s, view), view);
       }
+      const double partial =
+          service.counts_partial_outages ? summary.request_metrics.back().failed_share() : 0.0;
+      summary.share_down.push_back(available ? partial : 1.0);
+      if (!available || partial == 0) continue;
+      for (const std::uint32_t component : cut_finder_.down_components(s, view))
+        summary.cut_sets.back().push_back({component, kPartialOutage});
+      if (summary.cut_sets.back().empty()) summary.cut_sets.back().push_back({kPartialOutage});
     }
     for (const CompiledGroup& group : system_.groups) {
       const SignalId split_signal = group.failover_measures.no_split_brain;
@@ -240,9 +248,9 @@ class SingleChainSolver {
     out.parent_service = compiled.parent_service_index;
     const StateMask down = recorder_.down_states(s);
     const StateMask up = complement_mask(down);
-    out.unavailability = masked_sum(steady_probability_by_state_, down);
+    out.unavailability = out.full_unavailability = masked_sum(steady_probability_by_state_, down);
     out.outages_per_s = probability_flux(chain(), steady_probability_by_state_, up, down);
-    if (compiled.has_load) out.load = compute_request_metrics(s);
+    if (compiled.has_load) request_sums(s).add_to(compiled, out);
     if (compiled.sessions) {
       set_session_metrics(*compiled.sessions,
                           rewards_per_s_[index(compiled.sessions->lost_sessions)],
@@ -256,11 +264,11 @@ class SingleChainSolver {
       out.extra_measures.push_back({&kStockoutsPerYear, {stockouts, stockouts, stockouts}, {}});
     std::map<CutSet, double> downtime_by_cut;
     for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
-      if (recorder_.summaries()[f].is_service_available[s] != 0) continue;
       const std::vector<CutSet>& cut_sets = recorder_.summaries()[f].cut_sets[s];
       for (const CutSet& cut : cut_sets) {
-        downtime_by_cut[cut] +=
-            steady_probability_by_summary_[f] / static_cast<double>(cut_sets.size());
+        downtime_by_cut[cut] += recorder_.summaries()[f].share_down[s] *
+                                steady_probability_by_summary_[f] /
+                                static_cast<double>(cut_sets.size());
       }
     }
     for (const auto& [cut, probability] : downtime_by_cut) {
@@ -315,14 +323,14 @@ class SingleChainSolver {
     }
   }
 
-  ExactService::LoadMetrics compute_request_metrics(std::size_t s) const {
+  RequestMetricsAccumulator request_sums(std::size_t s) const {
     RequestMetricsAccumulator sums;
     for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
       sums.add(recorder_.summaries()[f].request_metrics[s], steady_probability_by_summary_[f],
                system_.services[s].has_response_times);
     }
     sums.add_in_flight_failures(system_.services[s], rewards_per_s_);
-    return sums.metrics();
+    return sums;
   }
 
   /// Returns the steady-state probability that entry `flag` of `split_brain_and_session_flags` is
@@ -360,7 +368,11 @@ class SingleChainSolver {
       for (std::size_t s = 0; s < solution.services.size(); ++s) {
         const StateMask down = recorder_.down_states(s);
         ExactService::HorizonMetrics horizon;
-        horizon.unavailability = masked_sum(at_time.occupation_time_s, down) / horizon_s;
+        const Vector times_s = recorder_.summary_probabilities(at_time.occupation_time_s);
+        for (std::size_t f = 0; f < times_s.size(); ++f)
+          horizon.unavailability += recorder_.summaries()[f].share_down[s] * times_s[f] / horizon_s;
+        if (system_.services[s].counts_partial_outages)
+          horizon.unavailability += request_sums(s).in_flight_share();
         horizon.expected_outages =
             probability_flux(chain(), at_time.occupation_time_s, complement_mask(down), down);
         for (const auto& [state, probability] : chain().initial_probabilities) {
@@ -398,6 +410,12 @@ class SingleChainSolver {
         horizon.outage_count_distribution = entry_count_distribution(
             chain(), down, horizon_s, kMaxOutageCount, request_.interrupted);
         if (!request_.availability_objective || !has_one_service) continue;
+        if (solution.services[s].unavailability > solution.services[s].full_unavailability) {
+          solution.omitted_metric_notes.emplace_back(
+              "the probability of meeting the SLO: the service has partial outages; use `nines "
+              "run`");
+          continue;
+        }
         const double allowed_s = error_budget_of(*request_.availability_objective, horizon_s);
         horizon.objective_met_probability =
             occupation_time_cdf(chain(), down, horizon_s, {allowed_s}, request_.interrupted)

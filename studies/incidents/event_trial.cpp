@@ -88,6 +88,10 @@ EventTrial::EventTrial(const System& system, const RareEventSourceList& sources,
       branch_(system, options),
       cut_finder_(model_, system.services) {
   branch_.simulator.set_draw_hook(this);
+  for (std::size_t s = 0; s < system.services.size(); ++s) {
+    if (system.services[s].counts_partial_outages && !system.services[s].parent_service_index)
+      partial_outages_.push_back({s});
+  }
   for (const auto& mode : model_.failure_modes) {
     if (mode.repair_time != kNone<DistributionId> &&
         model_.distribution(mode.repair_time).memoryless_rate())
@@ -150,6 +154,7 @@ void EventTrial::end_outage(std::size_t service, double until_s) {
   const double length_s = until_s - down_since_s_.extract(service).mapped();
   EventImpact& impact = impacts_[service];
   impact.downtime_s += length_s;
+  impact.has_full_outage = true;
   impact.longest_outage_s = std::max(impact.longest_outage_s, length_s);
 }
 
@@ -167,6 +172,33 @@ void EventTrial::add_loss(const ObservedRun::Loss& loss) {
   }
 }
 
+void EventTrial::record_partial_outages(double t_s) {
+  for (PartialOutage& partial : partial_outages_) {
+    const CompiledService& service = system_.services[partial.service];
+    const double share = failed_share(service, branch_.simulator);
+    if (share != partial.failed.total())
+      partial.failed.update(branch_.simulator.snapshot(), partial.service, share, cause_finder_);
+    if (partial.own_share > 0)
+      impacts_[partial.service].downtime_s += partial.own_share * (t_s - partial.since_s);
+    double own_share = 0.0;
+    for (const FailedShare::Part& part : partial.failed.parts())
+      own_share += is_own(EventSourceId(part.root_fault)) ? part.share : 0.0;
+    partial.own_share = branch_.simulator.value(service.available) ? own_share : 0.0;
+    partial.since_s = t_s;
+    const bool is_impaired = own_share > kOutageShare || down_since_s_.contains(partial.service);
+    if (const std::optional<double> length_s = partial.clock.update(t_s, is_impaired)) {
+      double& longest_s = impacts_[partial.service].longest_outage_s;
+      longest_s = std::max(longest_s, *length_s);
+    }
+  }
+}
+
+bool EventTrial::is_any_service_impaired() const {
+  return !down_since_s_.empty() ||
+         std::ranges::any_of(partial_outages_,
+                             [](const PartialOutage& p) { return p.clock.since_s().has_value(); });
+}
+
 void EventTrial::record_instant() {
   if (std::exchange(is_own_instant_, false)) {
     for (const ModeFailure& failure : branch_.simulator.snapshot().simultaneous_failures)
@@ -177,6 +209,7 @@ void EventTrial::record_instant() {
     if (change.is_up && down_since_s_.contains(change.service))
       end_outage(change.service, branch_.now_s());
   }
+  record_partial_outages(branch_.now_s());
   for (const auto& [service, since_s] : down_since_s_) {
     if (const auto& fleet = system_.services[service].fleet) {
       int& most = impacts_[service].most_guests_down;
@@ -208,6 +241,13 @@ bool EventTrial::has_recovery_timer(const State& before) const {
 }
 
 void EventTrial::give_up(double end_s) {
+  record_partial_outages(end_s);
+  for (PartialOutage& partial : partial_outages_) {
+    const std::optional<double> length_s = partial.clock.update(end_s, false);
+    if (!length_s) continue;
+    impacts_[partial.service].longest_outage_s = *length_s;
+    impacts_[partial.service].is_still_down = true;
+  }
   while (!down_since_s_.empty()) {
     impacts_[down_since_s_.begin()->first].is_still_down = true;
     end_outage(down_since_s_.begin()->first, end_s);
@@ -231,12 +271,17 @@ EventTrial::Impacts EventTrial::run(const ObservedRun& trunk, EventSourceId even
   const bool is_failure = sources_.is_failure_mode(event);
   if (is_failure) failed_modes_.emplace_back(FailureModeId(static_cast<std::uint32_t>(event)));
   branch_.fork_from(trunk, seed);
+  for (PartialOutage& partial : partial_outages_) {
+    partial.failed.reset(failed_share(system_.services[partial.service], trunk.simulator));
+    partial.own_share = 0.0;
+    partial.clock = {};
+  }
   branch_.simulator.set_remaining_time(event, 0.0);
   const double end_s = trunk.now_s() + kMaxEventTrial_s;
   int instants = 0;
   for (int after_repair = 0; instants < kMaxEventTrialInstants && branch_.step(end_s); ++instants) {
     record_instant();
-    if (!down_since_s_.empty() || (occurrences_ == 1 && has_failed_mode())) continue;
+    if (is_any_service_impaired() || (occurrences_ == 1 && has_failed_mode())) continue;
     if ((is_failure && ++after_repair > kMaxInstantsAfterRepair) ||
         !has_recovery_timer(trunk.simulator.current_state()))
       return std::exchange(impacts_, {});

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "models/measures/failed_share.hpp"
 #include "models/measures/write_history.hpp"
 #include "studies/rare_events/attribution/incident_log.hpp"
 
@@ -16,7 +17,8 @@ namespace nines {
 /// What one occurrence of an event did to one service.
 struct EventImpact {
   double downtime_s = 0.0;
-  double longest_outage_s = 0.0;
+  double longest_outage_s = 0.0;  ///< a full one, or a lasting partial one
+  bool has_full_outage = false;
   bool is_still_down = false;  ///< when the trial gave up
   int most_guests_down = 0;    ///< of a fleet
   double lost_writes = 0.0;
@@ -88,6 +90,8 @@ class EventTrial final : DrawHook {
   bool is_own(EventSourceId root_cause) const;
   bool is_own_outage(const ObservedRun::AvailabilityChange& change);
   void record_instant();
+  void record_partial_outages(double t_s);
+  bool is_any_service_impaired() const;
   void end_outage(std::size_t service, double until_s);
   void add_loss(const ObservedRun::Loss& loss);
   bool has_failed_mode() const;
@@ -101,6 +105,7 @@ class EventTrial final : DrawHook {
   std::vector<std::vector<std::size_t>> services_by_group_;
   ObservedRun branch_;
   CutFinder cut_finder_;
+  RootCauseFinder cause_finder_{model_, system_.services, cut_finder_};
   std::set<DistributionId> exponential_repairs_;
 
   // State of the current trial.
@@ -112,6 +117,15 @@ class EventTrial final : DrawHook {
   bool is_own_instant_ = false;
   std::vector<FailureModeId> failed_modes_;  ///< by the event, at once or later
   std::map<std::size_t, double> down_since_s_;
+  struct PartialOutage {
+    std::size_t service = 0;
+    FailedShare failed = {};
+    double own_share =
+        0.0;  ///< the part of `failed` that the event causes, while the service is up
+    double since_s = 0.0;
+    ImpairmentClock clock = {};
+  };
+  std::vector<PartialOutage> partial_outages_;  ///< for each service that counts them
   Impacts impacts_;
 };
 

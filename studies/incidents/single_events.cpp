@@ -73,15 +73,6 @@ std::map<std::uint32_t, VariableId> find_role_variables(const System& system) {
   return variables;
 }
 
-/// Typical values must count overload as `system` does.
-OverloadEffect overload_effect_in(const System& system) {
-  const auto counts_overload = [](const CompiledService& service) {
-    return service.available_and_not_overloaded != kNone<SignalId>;
-  };
-  return std::ranges::any_of(system.services, counts_overload) ? OverloadEffect::is_downtime
-                                                               : OverloadEffect::degrades;
-}
-
 class SingleEventSampler {
  public:
   SingleEventSampler(const System& system, const Campaign& campaign, const WarmUp& warm_up,
@@ -89,7 +80,7 @@ class SingleEventSampler {
       : system_(system),
         model_(*system.model),
         campaign_(campaign),
-        start_s_(warm_up.length_s),
+        warm_up_(warm_up),
         cancelled_(cancelled),
         sources_(system),
         kinds_(system),
@@ -253,6 +244,7 @@ class SingleEventSampler {
   }
 
   void simulate_run() {
+    start_s_ = warm_up_.length_of_run_s(campaign_.seed, runs_);
     trunk_.begin(kFirstEventTrialRunNumber + runs_++);
     other_cpu_us_ += fork_us_;
     const double slice_s = campaign_.horizon_s / moments_per_run_;
@@ -387,7 +379,8 @@ class SingleEventSampler {
   const System& system_;
   const Model& model_;
   const Campaign& campaign_;
-  double start_s_;
+  WarmUp warm_up_;
+  double start_s_ = warm_up_.mean_length_s();  ///< of the current run
   const std::atomic<bool>& cancelled_;
   RareEventSourceList sources_;
   EventKinds kinds_;
@@ -434,8 +427,7 @@ SingleEvents try_single_events(const Topology* topology, const System& system,
   const std::vector<Assumption> assumptions = find_assumptions(*topology);
   if (!any_has_typical_values(assumptions) || cancelled) return events;
   const auto typical_system =
-      compile(with_typical_values(*topology, assumptions), system.distribution_form,
-              AddManualFaultMode::no, {}, overload_effect_in(system));
+      compile(with_typical_values(*topology, assumptions), system.distribution_form);
   SingleEvents typical = SingleEventSampler(*typical_system, campaign, warm_up, cancelled)
                              .sample(std::min(effort, EventTrialEffort::for_verdicts));
   events.with_typical_values = std::move(typical.by_service);

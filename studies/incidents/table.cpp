@@ -40,10 +40,11 @@ class IncidentTableBuilder {
     using enum IncidentRecord::Quantity;
     sums_ = read_incident_sums(branches, service);
     for (const auto& [key, sums] : sums_) {
-      const BivariateRunSums count =
-          std::ranges::max(std::array{sums.total(outage_length), sums.total(recovery_point),
-                                      sums.total(permanent_losses)},
-                           {}, &BivariateRunSums::x);
+      BivariateRunSums outages = sums.total(outage_length);
+      outages.merge(sums.total(partial_outage_length));
+      const BivariateRunSums count = std::ranges::max(
+          std::array{outages, sums.total(recovery_point), sums.total(permanent_losses)}, {},
+          &BivariateRunSums::x);
       if (rows_.contains(key) || !(count.x > 0)) continue;
       Incident& row = rows_[key].emplace_back(Incident{describe(key)});
       if (key.size() == 1 && tried.per_year_by_kind.contains(key.front())) {
@@ -61,10 +62,9 @@ class IncidentTableBuilder {
         if (weight < count.x) add_to_histogram(histogram, 0, {0.0, count.x - weight});
         return typical_and_bad(histogram);
       };
-      row.outage_s = quantiles(sums.outage_lengths_s, sums.total(outage_length).x);
+      row.outage_s = quantiles(sums.outage_lengths_s, outages.x);
       row.recovery_point_s = quantiles(sums.recovery_points_s, sums.total(recovery_point).x);
-      if (const double outages = sums.total(outage_length).x; outages > 0)
-        row.guests_down = sums.total(guests_down).x / outages;
+      if (outages.x > 0) row.guests_down = sums.total(guests_down).x / outages.x;
       row.permanent_share = sums.total(permanent_losses).x / count.x;
     }
   }
@@ -166,6 +166,7 @@ void add_incidents(const System& system, const Campaign& campaign, const Campaig
                    &Incident::permanent_losses_per_year);
     std::vector<Incident> rows = builder.sorted_rows();
     for (Incident& row : rows) {
+      row.may_be_partial = partial_share_of(service) > 0;
       if (row.miss_shares.contains(ObjectiveKind::rto) && has_assumed_outage_length(system, row))
         row.miss_shares.erase(ObjectiveKind::rto);
     }

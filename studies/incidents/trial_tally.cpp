@@ -20,7 +20,7 @@ struct HarmSums {
     add_to_histogram(outages_s, 0, {impact.longest_outage_s, w, impact.is_still_down});
     add_to_histogram(recovery_points_s, 0, {impact.recovery_point_s, w});
     downtime_s += w * impact.downtime_s;
-    outages += impact.downtime_s > 0 ? w : 0.0;
+    outages += impact.has_full_outage ? w : 0.0;
     guests_down += w * impact.most_guests_down;
     lost_writes += w * impact.lost_writes;
     data_losses += impact.loses_all_replicas ? w : 0.0;

@@ -5,6 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/solve/combine.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/run/simulate.hpp"
 #include "topologies/compiling/symmetry.hpp"

@@ -178,8 +178,7 @@ bool PlanScheduler::start_rare_event_check(DesignState& design) {
 /// its downtime or data loss. Returns true if it switched.
 bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
   DesignResultAccumulator& result = *design.result;
-  const auto& [topology, system, campaign, warm_up, overload_effect, is_solved] =
-      result.compiled_design();
+  const auto& [topology, system, campaign, warm_up, is_solved] = result.compiled_design();
   if (!samples_rare_events(campaign.sampling) || result.has_started_rare_event_check() ||
       design.plain_monte_carlo_suffices)
     return false;

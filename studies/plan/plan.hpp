@@ -48,7 +48,7 @@ struct ObjectiveResult {
 
 struct OverloadCause {
   std::optional<Bottleneck> bottleneck;  ///< the overloaded group with all components up, if known
-  std::size_t failures_to_overload = 0;  ///< how many components must fail to cause the overload
+  bool needs_failure = false;            ///< the healthy design mostly copes with its load
 };
 
 struct DesignAssessment {

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 
 namespace nines {
@@ -37,7 +38,7 @@ std::optional<ComparedMeasure> find_per_block_measure(const std::string& name) {
 bool has_measure(const System& system, const CompiledService& service, ComparedMeasure measure) {
   switch (measure) {
     case ComparedMeasure::failed_requests_per_year:
-      return service.has_load;
+      return service.has_workload;
     case ComparedMeasure::lost_writes_per_year:
       return std::ranges::any_of(system.groups, [](const CompiledGroup& group) {
         return group.replication_measures && group.replication_measures->has_workload();
@@ -85,8 +86,7 @@ std::string missed_objective_key(const ObjectiveEstimate& objective) {
   const VerdictReason reason = judge_runs(objective);
   if (objective.kind == ObjectiveKind::durability) return kPermanentLossesMeasure;
   if (!objective.is_slo() || reason == VerdictReason::share) return key_of(objective.kind);
-  if (objective.kind == ObjectiveKind::requests || reason == VerdictReason::failed_requests)
-    return kRequestAvailabilityKey;
+  if (objective.kind == ObjectiveKind::requests) return kRequestAvailabilityKey;
   return objective.service_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability";
 }
 
@@ -127,14 +127,17 @@ std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
   return figures;
 }
 
-double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
-                            ObjectiveKind objective) {
-  const KeyedSums& keyed_sums = summary.services.front().extra_measure_sums;
-  const auto missed = keyed_sums.find(kViolatedPeriods);
-  if (missed == keyed_sums.end()) return 0.0;
-  const auto sums = missed->second.find(static_cast<std::uint32_t>(objective));
-  if (sums == missed->second.end()) return 0.0;
-  return sums->second.x * campaign.measure_options.slo_period_s / campaign.horizon_s;
+Estimate share_of_years_meeting_slos(const Campaign& campaign, const RunsSummary& summary) {
+  const Years years = years_of(campaign);
+  const auto runs = static_cast<double>(summary.runs);
+  const double missed =
+      years.are_several()
+          ? sums_for_key(summary.services.front().extra_measure_sums, kViolatingYears,
+                         violation_key(ViolationKind::availability_any_service, kAllYears))
+                    .x /
+                static_cast<double>(years.count)
+          : static_cast<double>(summary.runs_missing_availability_slo);
+  return estimate_proportion(runs - missed, runs, campaign.confidence);
 }
 
 }  // namespace nines

@@ -91,9 +91,8 @@ inline constexpr const char* kRequestAvailabilityKey = "request_availability";
 /// Returns the key under which a plan reports a miss of `objective`.
 std::string missed_objective_key(const ObjectiveEstimate& objective);
 
-/// Returns how many runs violated `objective`. Violating it in 1 of a run's 5 years counts as 0.2.
-double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
-                            ObjectiveKind objective);
+/// Returns the share of all simulated years in which each service meets its availability objective.
+Estimate share_of_years_meeting_slos(const Campaign& campaign, const RunsSummary& summary);
 
 /// Returns a design's results: for the study's bounds in order, then for each required share.
 std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,

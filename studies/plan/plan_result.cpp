@@ -62,16 +62,12 @@ std::optional<OverloadCause> find_overload_cause(const CompiledDesign& design,
       worst->saturated_per_year_s->value <= 0.5 * worst->downtime_per_year_s.value) {
     return std::nullopt;
   }
-  std::map<std::size_t, double> share_by_set_size;  // share of the downtime, by cut-set size
-  for (const CauseShare& share : worst->downtime_by_cut_set) {
-    const bool has_failures = share.causes.front().kind != Cause::Kind::load_only;
-    share_by_set_size[has_failures ? share.causes.size() : 0] += share.share.value;
-  }
-  const auto largest = std::ranges::max_element(
-      share_by_set_size, [](const auto& a, const auto& b) { return a.second < b.second; });
+  double of_load_alone = 0.0;
+  for (const CauseShare& set : worst->downtime_by_cut_set)
+    of_load_alone += set.causes.front().kind == Cause::Kind::load_only ? set.share.value : 0.0;
   OverloadCause cause;
-  if (largest != share_by_set_size.end()) cause.failures_to_overload = largest->first;
-  if (cause.failures_to_overload > 0) return cause;
+  cause.needs_failure = of_load_alone < 0.5;
+  if (cause.needs_failure) return cause;
   cause.bottleneck = find_bottleneck(*design.topology, design.campaign.horizon_s);
   if (cause.bottleneck && cause.bottleneck->load_per_s < cause.bottleneck->capacity_per_s) {
     cause.bottleneck.reset();
@@ -180,16 +176,11 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
                                                  const CompiledDesign& design,
                                                  const RunsSummary& summary,
                                                  const Estimates& estimates) {
-  const auto share_of_years_met = [&](ObjectiveKind objective) {
-    const auto runs = static_cast<double>(summary.runs);
-    return estimate_proportion(runs - count_violating_runs(design.campaign, summary, objective),
-                               runs, design.campaign.confidence);
-  };
   std::vector<ObjectiveResult> results;
   for (const MeasureBound& bound : settings.bounds) {
     results.push_back(worst_objective_result(bound, *design.system, estimates));
     if (is_availability_bound(bound))
-      results.back().share_of_years_met = share_of_years_met(ObjectiveKind::availability);
+      results.back().share_of_years_met = share_of_years_meeting_slos(design.campaign, summary);
   }
   using enum ObjectiveKind;
   for (const ObjectiveKind kind : {rto, rpo_writes, rpo_time, availability, requests}) {

@@ -104,8 +104,9 @@ PlanScheduler::PlanScheduler(DesignCache& designs,
   designs_.configure_for_design_selection();
   settings_.max_runs_per_design = designs_.max_runs();
   // A run of n years is worth n one-year runs, so longer runs need fewer screening blocks.
-  screening_block_count_ = static_cast<std::uint32_t>(
-      std::max(2.0, std::ceil(kScreeningBlocksPerDesign / designs_.plan_horizon().year_count())));
+  const double years = std::max(1.0, std::floor(designs_.plan_horizon().length_s() / kYear_s));
+  screening_block_count_ =
+      static_cast<std::uint32_t>(std::max(2.0, std::ceil(kScreeningBlocksPerDesign / years)));
   std::string currency;
   double constraints = 0.0;
   double min_fixed_cost = 0.0;  // the smallest positive fixed cost, at full scale

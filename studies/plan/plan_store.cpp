@@ -62,6 +62,9 @@ Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
     if (stored_texts.plan_seed != current_texts.plan_seed) refuse("its plan used a different seed");
     if (stored_texts.rare_event_sampling_disabled != current_texts.rare_event_sampling_disabled)
       refuse("its plan used a different --no-rare-events setting");
+    if ((stored_texts.period == StudyPeriod::steady_state) !=
+        (current_texts.period == StudyPeriod::steady_state))
+      refuse("its plan used a different --steady-state setting");
   }
   return Store::open(path, Store::Access::write);
 }

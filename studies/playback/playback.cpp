@@ -383,8 +383,8 @@ Playback::SystemView Playback::view() const {
   for (const CompiledService& service : system_->services) {
     ServiceView& s = view.services.emplace_back();
     s.available = simulator_->value(service.available);
-    s.has_load = service.has_load;
-    if (!service.has_load) continue;
+    s.has_load = service.has_workload;
+    if (!service.has_workload) continue;
     std::array<double, ServiceStateMetrics::kFieldCount> numbers{};
     for (std::uint32_t i = 0; i < ServiceStateMetrics::kFieldCount; ++i) {
       numbers[i] = simulator_->numeric_output(service.metrics_source, service.metrics_offset + i);

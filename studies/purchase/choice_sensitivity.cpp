@@ -7,7 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/study/runner.hpp"
@@ -46,9 +46,6 @@ bool is_decided_by_downtime(const PurchaseAnalysis& purchase, const CandidateDes
   };
   const double tolerance = purchase.cost_tolerance_per_year * purchase.asset_lifetime_s / kYear_s;
   return std::ranges::all_of(best.assessment.objectives, is_downtime_with_margin) &&
-         std::ranges::none_of(
-             best.assessment.estimates.services,
-             [](const ServiceEstimates& s) { return failed_requests_exceed_downtime(s); }) &&
          std::ranges::all_of(purchase.designs, [&](const CandidateDesign& d) {
            return d.verdict() == Verdict::missed ||
                   std::fabs(other_losses(d) - other_losses(best)) <=
@@ -59,7 +56,8 @@ bool is_decided_by_downtime(const PurchaseAnalysis& purchase, const CandidateDes
 /// Raises the `influence` of each input to what one simulation of `design` shows.
 void add_influences(const LoadResult& design, const PurchaseAnalysisOptions& options,
                     PurchaseAnalysis& purchase) {
-  Campaign campaign;
+  Campaign campaign = default_campaign(*design.topology);
+  campaign.measure_options = {};
   campaign.sampling = Sampling::as_needed;
   campaign.seed = purchase.seed;
   campaign.threads = options.threads;

@@ -282,8 +282,6 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
   candidate.assessment.runs = summary.runs;
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
-    if (judge(o) == VerdictReason::failed_requests)
-      candidate.assessment.missed_objective = kRequestAvailabilityKey;
     // The downtime budget stands for the mean availability.
     if (o.kind == ObjectiveKind::availability && o.required_share == 0) continue;
     ObjectiveResult& result =

@@ -120,7 +120,7 @@ class YearForecastSimulator {
     Campaign campaign = make_fixed_run_count_campaign(design_, runs, options_);
     campaign.horizon_s = length_s;
     campaign.measure_options.record_each_run = true;
-    campaign.measure_options.slo_period_s = 0.0;
+    campaign.judges_each_year = false;
     campaign.measure_options.point_availability_times_s.clear();
     const System& system = *design_.system;
     const RunsSummary summary = run_campaign(system, campaign).summary;

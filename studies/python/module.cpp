@@ -14,6 +14,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/format/output_file.hpp"
@@ -353,11 +354,12 @@ class PyTopology {
     } else if (precision_of != campaign.precision_measure) {
       throw std::invalid_argument("precision_of has no effect without precision");
     }
-    campaign.horizon_s = to_si_value(horizon, Dimension::duration, "horizon");
+    if (steady_state) use_steady_state(campaign);
+    if (!horizon.is_none())
+      campaign.horizon_s = to_si_value(horizon, Dimension::duration, "horizon");
     campaign.seed = seed;
     campaign.confidence = to_si_value(confidence, Dimension::fraction, "confidence");
     campaign.threads = threads;
-    campaign.steady_state = steady_state;
     campaign.checks_assumptions = true;
     campaign.measure_options.record_each_run = outcomes;
     if (outcomes && !runs && campaign.precision) {
@@ -518,7 +520,7 @@ PYBIND11_MODULE(_core, m) {
 
   define_results(m);
   py::class_<PyTopology>(m, "Topology", "A topology that is ready to be simulated.")
-      .def("run", &PyTopology::run, py::arg("runs") = py::none(), py::arg("horizon") = "1y",
+      .def("run", &PyTopology::run, py::arg("runs") = py::none(), py::arg("horizon") = py::none(),
            py::arg("seed") = 1, py::arg("confidence") = 0.95, py::arg("threads") = 0,
            py::arg("steady_state") = false, py::arg("outcomes") = false,
            py::arg("precision") = py::none(), py::arg("precision_of") = "unavailability",

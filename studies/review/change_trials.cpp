@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "studies/estimate/cpu_time.hpp"
-#include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/run/parallel_tasks.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -51,7 +51,9 @@ ChangeTrials::ChangeTrials(const ImportResult& imported, const ReviewOptions& op
   if (!original.topology) throw std::invalid_argument(original.error);
   for (const TopologyService& service : original.topology->services)
     entry_names_.push_back(service.name);
-  Campaign campaign;
+  Campaign campaign = default_campaign(*original.topology);
+  campaign.measure_options = {};
+  if (options.steady_state) use_steady_state(campaign);
   campaign.runs = kReviewPilotRuns;
   campaign.seed = options.seed;
   campaign.threads = options.threads;
@@ -180,20 +182,14 @@ Savings ChangeTrials::estimate_savings(VariantPair pair) const {
   // An import follows writes only where they can be lost, so a change may remove the measure.
   Savings saved{std::vector<Estimate>(entry_names_.size()),
                 lost_writes(pair.before).value_or(Estimate{0.0, 0.0, 0.0})};
-  const RunsSummary& sums = outcome(pair.before).summary;
   for (const DesignDifference& d :
        runner_->differences(variants_[pair.before].id, variants_[pair.after].id)) {
     const Estimate gain = map_decreasing(d.difference, [](double x) { return 0.0 - x; });
     if (d.measure == ComparedMeasure::lost_writes_per_year) saved.lost_writes = gain;
     const auto entry =
         static_cast<std::size_t>(std::ranges::find(entry_names_, d.service) - entry_names_.begin());
-    if (entry == entry_names_.size()) continue;
-    // The failed requests come later, and replace the downtime if there is a workload.
-    if (d.measure == ComparedMeasure::unavailability) saved.failed_s[entry] = scaled(gain, kYear_s);
-    if (d.measure != ComparedMeasure::failed_requests_per_year) continue;
-    const auto s = static_cast<std::size_t>(&service(pair.before, entry) -
-                                            assessment(pair.before).services.data());
-    saved.failed_s[entry] = scaled(gain, sums.total_simulated_s / sums.service(s).offered_requests);
+    if (entry < entry_names_.size() && d.measure == ComparedMeasure::unavailability)
+      saved.failed_s[entry] = scaled(gain, kYear_s);
   }
   return saved;
 }
@@ -226,7 +222,7 @@ const ServiceEstimates& ChangeTrials::service(VariantId id, std::size_t entry) c
 }
 
 Estimate ChangeTrials::failed_s(VariantId id, std::size_t entry) const {
-  return failed_request_time_per_year_s(service(id, entry));
+  return service(id, entry).downtime_per_year_s;
 }
 
 double ChangeTrials::total_cpu_s() const {

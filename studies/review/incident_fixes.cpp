@@ -4,6 +4,7 @@
 
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/data_loss.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/incidents/changes.hpp"
 #include "studies/incidents/verdicts.hpp"
 #include "studies/run/parallel_tasks.hpp"

@@ -4,7 +4,6 @@
 #include <map>
 #include <string>
 
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/uncertainty/cause_scaling.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -37,8 +36,8 @@ class VariantCauses {
   VariantCauses(const LazilyCompiledTopology& topology, const Campaign& campaign,
                 const ServiceEstimates& entry)
       : topology_(topology),
-        failed_s_(failed_request_time_per_year_s(entry).value),
-        scaling_(*topology.system().model, campaign, entry, fails_requests_while_up(entry)) {}
+        failed_s_(entry.downtime_per_year_s.value),
+        scaling_(*topology.system().model, campaign, entry) {}
 
   /// Returns how many more seconds of requests fail if the input is multiplied by `factor`.
   double growth_s(const std::string& key_path, double factor) const {

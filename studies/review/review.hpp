@@ -26,6 +26,7 @@ struct ReviewOptions {
   double confidence = 0.95;
   /// Multiplies the limit on simulated events. Four times the effort halves the wide intervals.
   double effort = 1.0;
+  bool steady_state = false;
   const std::atomic<bool>* interrupted = nullptr;  ///< stops the review at once; may be null
 };
 

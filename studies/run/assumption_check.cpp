@@ -10,7 +10,6 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/assessment/typical_values.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
@@ -40,7 +39,9 @@ void add_outages(const Estimates& estimates, double sign, const std::set<std::st
   for (const ServiceEstimates& service : estimates.services) {
     if (!counted.contains(service.name)) continue;
     const double down_s = sign * service.downtime_per_year_s.value;
-    const double requests_s = sign * failed_request_time_per_year_s(service).value;
+    // With `serves_at_least`, requests fail that are no downtime.
+    const double requests_s =
+        service.full_outage_per_year_s ? 0.0 : sign * failed_request_time_per_year_s(service).value;
     growth.total += down_s + requests_s;
     add(service.downtime_by_cut_set, down_s);
     add(service.minor_shares.downtime_by_cut_set, down_s);

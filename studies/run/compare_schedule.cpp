@@ -5,7 +5,6 @@
 #include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/compare.hpp"

@@ -10,7 +10,6 @@
 #include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/estimate/permanent_loss.hpp"
@@ -106,17 +105,16 @@ bool reaches_precision(const System& system, const Campaign& campaign,
                                  !is_data_loss_measure(campaign.precision_measure);
   for (std::size_t s = 0; s < estimates.services.size() && is_outage_measure; ++s) {
     const ServiceEstimates& service = estimates.services[s];
+    const ServiceSummary& plain = outcome.summary.service(s);
+    const bool is_of_full_outages = campaign.precision_measure.find("outage") != std::string::npos;
     const bool has_few_samples =
         service.rare_event_runs > 0
             ? service.effective_runs < kMinEffectiveRuns
-            : outcome.summary.service(s).runs_with_outage < kMinRunsWithOutage;
-    // Without a limit on the runs, waiting for outages that hardly matter might never end.
-    const bool needs_no_outages = campaign.runs == kMaxRuns &&
-                                  campaign.precision_measure == "failed_requests_per_year" &&
-                                  failed_requests_dominate(service);
-    if (has_few_samples && !needs_no_outages && !service.no_downtime_seen &&
-        !service.parent_service_index)
-      return false;
+            : (is_of_full_outages
+                   ? plain.runs_with_outage
+                   : std::max(plain.runs_with_downtime, plain.failed_requests.runs_added)) <
+                  kMinRunsWithOutage;
+    if (has_few_samples && !service.no_downtime_seen && !service.parent_service_index) return false;
   }
   if (is_outage_measure) drop_never_down_services(system, estimates);
   return estimates.services.empty() ||
@@ -151,21 +149,14 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
 }
 
 /// The stopping rule for rare-event sampling if there is neither a precision nor a time limit.
-bool meets_default_stopping_rule(const System& system, const Campaign& campaign,
-                                 const CampaignOutcome& outcome, Estimates estimates) {
+bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
+                                 Estimates estimates) {
   const double spent_s = rare_event_cpu_s(outcome);
   if (spent_s < kRareEventCpuBudget_s && do_estimators_disagree(estimates)) return false;
   drop_never_down_services(system, estimates);
   if (spent_s < kFinePrecisionCpuBudget_s) {
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
     if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
-  }
-  // The summary gives no figure for such downtime. Stored studies keep their number of blocks.
-  if (campaign.sampling == Sampling::as_needed) {
-    std::erase_if(estimates.services, [](const ServiceEstimates& s) {
-      return failed_requests_exceed_downtime(s) &&
-             is_negligible_unavailability(s.unavailability.high);
-    });
   }
   const double growth = required_sample_growth_factor(estimates, kDefaultPrecision);
   return growth <= 1.0 ||
@@ -188,7 +179,9 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
                  const auto s = static_cast<std::size_t>(&service - summary.services.data());
                  if (&service != &summary.service(s)) return true;  // an equal shard is checked
                  if (service.runs_with_downtime == 0 && can_never_go_down(system, s)) return true;
-                 return service.runs_with_outage >= kMinRunsWithOutage &&
+                 return (measure == "unavailability"
+                             ? service.runs_with_downtime
+                             : service.runs_with_outage) >= kMinRunsWithOutage &&
                         is_narrow(estimate_precision_measure(system, campaign, summary, service));
                }) &&
            (topology == nullptr ||
@@ -258,12 +251,7 @@ bool are_only_minor_outages_imprecise(const System& system, const Campaign& camp
   if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
   const Estimates estimates = interim_estimates(system, campaign, summary);
   return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
-    const Estimate& down_s = s.downtime_per_year_s;
-    if (!failed_requests_exceed_downtime(s)) return relative_half_width(down_s) <= kFinePrecision;
-    const Estimate failed_s = failed_request_time_per_year_s(s);
-    return relative_half_width(failed_s) <= kFinePrecision &&
-           (relative_half_width(down_s) <= kDefaultPrecision ||
-            down_s.high <= kFinePrecision * failed_s.value);
+    return relative_half_width(s.downtime_per_year_s) <= kFinePrecision;
   });
 }
 
@@ -295,9 +283,8 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                               loss_precision))
     return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
-    return meets_default_stopping_rule(system, campaign, outcome, estimates)
-               ? NextSampler::none
-               : NextSampler::rare_events;
+    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
+                                                                   : NextSampler::rare_events;
   }
   if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
     return NextSampler::none;

@@ -35,9 +35,7 @@ inline constexpr std::uint64_t kMinDefaultRuns = 4;
 /// because stopping at a variance that is low by chance would narrow the interval.
 std::uint64_t affordable_first_runs(const Campaign& campaign, double cpu_per_run_s);
 
-/// True if the plain runs have used up their CPU budget, and the figure that leads each service's
-/// summary is known to 5 %. Where that is the failed requests, the downtime must reach
-/// `kDefaultPrecision` or be under a twentieth of them.
+/// True if the plain runs have used up their CPU budget, and each downtime is known to 5 %.
 bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
                                       const RunsSummary& summary);
 

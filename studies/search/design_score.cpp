@@ -6,7 +6,6 @@
 #include "engine/base/lists.hpp"
 #include "studies/assessment/typical_values.hpp"
 #include "studies/estimate/cpu_time.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/incidents/verdicts.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -151,7 +150,6 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
     const double share = kShareOfLimitOfAnyBrokenRule * std::max(1.0, rule.share_of_limit);
     add_violation({share, share, share}, score.violation);
   }
-  const auto slo = std::ranges::find(settings.bounds, "unavailability", &MeasureBound::measure);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     const ServiceEstimates& service = estimates.services[s];
     if (service.parent_service_index) continue;
@@ -160,12 +158,6 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
     append(sets, service.minor_shares.downtime_by_cut_set);
     add_cause_shares(sets, score);
     add_cause_shares(service.failed_requests_by_cause, score);
-    const std::optional<Estimate> failed = failed_request_share(service);
-    if (failed && slo != settings.bounds.end() &&
-        system.services[s].failed_requests_count_against_slo) {
-      const double limit = slo->for_service(service.name).limit;
-      add_violation(map_increasing(*failed, [&](double x) { return x / limit; }), score.violation);
-    }
   }
   std::optional<SingleEvents> events;
   if (campaign.measure_options.objectives.has_rto_or_rpo()) {

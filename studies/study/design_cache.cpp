@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "studies/assessment/bottleneck.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/incidents/event_bytes.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/study/definition/bounds.hpp"
@@ -28,8 +29,7 @@ std::shared_ptr<const CompiledDesign> with_typical_values(const CompiledDesign& 
   auto typical = std::make_shared<CompiledDesign>(design);
   typical->topology = std::make_shared<const LazilyCompiledTopology>(
       with_typical_values(*design.topology, find_assumptions(*design.topology)));
-  typical->system = compile(*typical->topology, DistributionForm::as_written,
-                            AddManualFaultMode::no, {}, design.overload_effect);
+  typical->system = {typical->topology, &typical->topology->system()};
   typical->campaign.measure_options.only_totals = true;
   return typical;
 }
@@ -67,7 +67,7 @@ void DesignCache::configure_for_design_selection() {
     try {
       const LazilyCompiledTopologyPtr topology = load_design(d);
       horizon_.update_from_design(*topology);
-      // Copy the topology without its compiled model: a plan compiles overload as downtime.
+      // Copy the topology without its compiled model, which would take much memory.
       uncompiled_topologies_.emplace(d, std::make_shared<const LazilyCompiledTopology>(
                                             static_cast<const Topology&>(*topology)));
     } catch (
@@ -94,13 +94,9 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
                                                                        : Sampling::with_rare_events;
   campaign.skips_minimum_work = campaign.has_brief_rare_event_sampling = false;
   campaign.horizon_s = horizon_.length_s();
-  const double year_s = horizon_.length_s() / horizon_.year_count();
-  campaign.measure_options.slo_period_s = year_s;
+  campaign.judges_each_year = true;
   Objectives& objectives = campaign.measure_options.objectives;
   apply_bounds(study().plan_settings.bounds, objectives);
-  // An SLO is judged over a whole run, but `met_in` is a share of years.
-  if (objectives.required_share_for_slos && !objectives.window_s && year_s < campaign.horizon_s)
-    objectives.window_s = year_s;
   if (const std::optional<double> share = study().plan_settings.required_share_of_lifetimes) {
     // A chaos experiment is one trial for each run.
     const bool is_experiment = !study().event_selection.only_experiment_name.empty();
@@ -122,15 +118,12 @@ std::shared_ptr<const CompiledDesign> DesignCache::get(std::size_t design) {
   auto compiled = std::make_shared<CompiledDesign>();
   if (!topology) topology = load_design(design);
   compiled->topology = topology;
-  if (is_for_design_selection_) compiled->overload_effect = OverloadEffect::is_downtime;
   try {
-    compiled->system = is_for_design_selection_
-                           ? compile(*topology, DistributionForm::as_written,
-                                     AddManualFaultMode::no, {}, compiled->overload_effect)
-                           : std::shared_ptr<const System>(topology, &topology->system());
+    compiled->system = {topology, &topology->system()};
     compiled->campaign = study().campaign;
     // Each design is measured against the objectives of its own topology.
-    compiled->campaign.measure_options = default_campaign(*topology).measure_options;
+    compiled->campaign.measure_options = {.point_availability_times_s = {},
+                                          .objectives = topology->objectives};
     if (is_for_design_selection_) apply_plan_settings(*topology, compiled->campaign);
     compiled->is_solved = study().solved_form && !is_for_design_selection_;
     compiled->campaign.steady_state = study().campaign.steady_state && !study().solved_form;

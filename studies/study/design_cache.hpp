@@ -20,8 +20,7 @@ struct CompiledDesign {
   std::shared_ptr<const System> system;  ///< the compiled model of `topology`
   Campaign campaign;
   WarmUp warm_up;
-  OverloadEffect overload_effect = OverloadEffect::degrades;  ///< with which `system` was compiled
-  bool is_solved = false;                                     ///< in place of being simulated
+  bool is_solved = false;  ///< in place of being simulated
 };
 
 /// Returns `design` with typical values in place of its ideal defaults.

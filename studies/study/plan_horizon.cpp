@@ -1,20 +1,13 @@
 #include "studies/study/plan_horizon.hpp"
 
 #include <algorithm>
-#include <cmath>
 
-#include "models/mechanisms/failures/failure_modes.hpp"
 #include "models/mechanisms/schedule.hpp"
-#include "topologies/features/load.hpp"
+#include "topologies/features/period.hpp"
 #include "topologies/features/schedules.hpp"
 
 namespace nines {
 namespace {
-
-bool has_ageing_mode(const TopologyComponent& component) {
-  return std::ranges::any_of(component.failure_modes(),
-                             [](const FailureSpec& mode) { return has_ageing(mode); });
-}
 
 bool has_purchase_price(const TopologyComponent& component) {
   return component.spec->cost && component.spec->cost->buy.value_or(0.0) > 0;
@@ -33,8 +26,7 @@ void PlanHorizon::update_from_design(const Topology& topology) {
     return std::ranges::any_of(topology.components, predicate);
   };
   max_asset_lifetime_s_ = std::max(max_asset_lifetime_s_, topology.costs.asset_lifetime_s);
-  varies_by_year_ = varies_by_year_ || has_load_growth(topology) ||
-                    has_scheduled_scale_out(topology) || any_component(has_ageing_mode);
+  varies_by_year_ = varies_by_year_ || find_yearly_change(topology) != YearlyChange::none;
   has_capital_cost_ = has_capital_cost_ || any_component(has_purchase_price) ||
                       std::ranges::any_of(topology.crews, buys_spares) ||
                       std::ranges::any_of(topology.costs.spec.extras, is_purchase);
@@ -50,7 +42,5 @@ double PlanHorizon::length_s() const {
          : spans_asset_lifetime() ? max_asset_lifetime_s_
                                   : kYear_s;
 }
-
-double PlanHorizon::year_count() const { return std::max(1.0, std::floor(length_s() / kYear_s)); }
 
 }  // namespace nines

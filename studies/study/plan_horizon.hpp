@@ -5,9 +5,9 @@
 
 namespace nines {
 
-/// The horizon is the asset lifetime if a load grows, a component ages or anything has a purchase
+/// The horizon is the asset lifetime if the first year is untypical or anything has a purchase
 /// price, and one year otherwise. A one-off event, such as a sale, is meant to occur once a year,
-/// so it keeps the horizon at one year unless something grows or ages.
+/// so it keeps the horizon at one year unless the years differ.
 class PlanHorizon {
  public:
   void update_from_design(const Topology& topology);
@@ -18,15 +18,12 @@ class PlanHorizon {
   bool spans_asset_lifetime() const {
     return !explicit_length_s_ && (varies_by_year_ || (has_capital_cost_ && !has_one_off_event_));
   }
-  /// True if the years of a run differ: a load grows, a group scales in stages, or a component
-  /// ages.
+  /// True if the years of a run differ; see `YearlyChange`.
   bool varies_by_year() const { return varies_by_year_; }
   /// True if an event occurs at one fixed time and a run is longer than a year.
   bool has_one_off_event_in_multi_year_run() const {
     return has_one_off_event_ && length_s() > kYear_s;
   }
-  /// Returns the number of whole years in a run, and at least 1.
-  double year_count() const;
 
  private:
   std::optional<double> explicit_length_s_;

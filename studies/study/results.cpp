@@ -205,7 +205,7 @@ void DesignResultAccumulator::merge_all_blocks_of(const StoredDesignMetadata& st
 }
 
 void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
-  const auto& [topology, system, campaign, warm_up, overload_effect, is_solved] = *compiled_design_;
+  const auto& [topology, system, campaign, warm_up, is_solved] = *compiled_design_;
   std::uint64_t checkpoint = next_precision_check_block(0);
   while (checkpoint < monte_carlo_blocks_.merged)
     checkpoint = next_precision_check_block(checkpoint);

@@ -5,7 +5,6 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/perturbation.hpp"
 #include "studies/uncertainty/influence.hpp"
@@ -27,12 +26,6 @@ VariedInput varied_input(const Topology& topology, const NumericModelInput& inpu
 }
 
 }  // namespace
-
-double varied_downtime_s(const ServiceEstimates& service) {
-  return (service.no_downtime_seen ? failed_request_time_per_year_s(service)
-                                   : service.downtime_per_year_s)
-      .value;
-}
 
 double InputSensitivity::magnitude() const {
   double largest = 0.0;
@@ -62,9 +55,9 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
   double total_s = 0.0;
   for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
     const ServiceEstimates& service = result.estimates.services[s];
-    if (service.parent_service_index || !(varied_downtime_s(service) > 0)) continue;
-    measures.push_back({s, service.no_downtime_seen, service.rare_event_runs > 0});
-    total_s += varied_downtime_s(service);
+    if (service.parent_service_index || !(service.downtime_per_year_s.value > 0)) continue;
+    measures.push_back({s, service.rare_event_runs > 0});
+    total_s += service.downtime_per_year_s.value;
   }
   if (measures.empty()) return analysis;
   std::vector<VariedInput> inputs;
@@ -80,7 +73,7 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
       double ratio = 0.0;
       for (std::size_t m = 0; m < measures.size(); ++m) {
         ratio += influence->ratio(m, factors) *
-                 varied_downtime_s(result.estimates.services[measures[m].service]) / total_s;
+                 result.estimates.services[measures[m].service].downtime_per_year_s.value / total_s;
       }
       analysis.effects[i].low_and_high_downtime_ratios.at(end) =
           std::fabs(ratio - 1.0) > kMinReportedChange ? ratio : 1.0;

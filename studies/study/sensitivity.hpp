@@ -14,7 +14,7 @@ namespace nines {
 struct InputSensitivity {
   NumericModelInput input;
   bool has_uncertainty_range = false;
-  /// Total downtime (see `varied_downtime_s`) relative to the baseline, with the input at the low
+  /// Total downtime relative to the baseline, with the input at the low
   /// and high end of its range or, without a range, halved and doubled (for a probability, its
   /// odds). 1: no significant difference. Nullopt: not tested, or the topology becomes invalid.
   std::array<std::optional<double>, 2> low_and_high_downtime_ratios = {};
@@ -30,10 +30,6 @@ struct InputSensitivityResults {
 
 /// Returns the inputs that the topology uses, in file order, with no effects measured yet.
 InputSensitivityResults list_inputs_to_vary(const Topology& topology);
-
-/// Returns the yearly downtime whose changes are measured. If there is none, returns the failed
-/// requests as time instead.
-double varied_downtime_s(const ServiceEstimates& service);
 
 /// Simulates the topology, and finds the influence of its first 60 inputs; see influence.hpp. After
 /// an interrupt they are untested.

@@ -3,9 +3,12 @@
 #include <stdexcept>
 
 #include <fmt/format.h>
+#include <map>
+#include <set>
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/study/definition/design_table.hpp"
 #include "studies/study/definition/factor_reading.hpp"
 #include "studies/study/definition/read_study.hpp"
@@ -50,6 +53,32 @@ bool replace_base_with_valid_design(const Study& study, LoadResult& base) {
     return true;
   }
   return false;
+}
+
+/// Loading all designs would be slow, so this loads one for each level of each factor. Of a factor
+/// with many levels, such as a range of numbers, it takes a few, with the first and the last.
+void cover_periods_of_designs(const LoadResult& base, Study& study) {
+  constexpr std::size_t kMaxLevelsTried = 64;
+  std::vector<std::map<std::size_t, std::size_t>> design_by_level(study.factors.size());
+  for (std::size_t d = 0; d < study.designs.size(); ++d) {
+    const auto& levels = study.designs[d].level_index_by_factor;
+    for (std::size_t f = 0; f < levels.size(); ++f) {
+      if (levels[f]) design_by_level[f][*levels[f]] = d;
+    }
+  }
+  std::set<std::size_t> tried;
+  for (const auto& designs : design_by_level) {
+    std::size_t left = designs.size();
+    for (const auto& [level, d] : designs) {
+      if (left == designs.size() || (left - 1) % (1 + designs.size() / kMaxLevelsTried) == 0)
+        tried.insert(d);
+      --left;
+    }
+  }
+  for (const std::size_t d : tried) {
+    const LoadResult design = load_design_topology(study, base, d);
+    if (design.topology) cover_period_of(*design.topology, study.campaign);
+  }
 }
 
 std::optional<Study> read_study_and_table(LoadedStudy& loaded, YamlValue& root,
@@ -195,6 +224,8 @@ LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
   }
   loaded.diagnostics = diagnostics.sorted();
   if (!loaded.diagnostics.empty()) loaded.study.reset();
+  if (loaded.study && loaded.study->has_default_horizon && !loaded.study->solved_form)
+    cover_periods_of_designs(*loaded.base_topology, *loaded.study);
   return loaded;
 }
 

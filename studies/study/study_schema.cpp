@@ -197,7 +197,8 @@ MapSchema make_study_schema() {
        keyword("precision_of", precision_measure_keywords(),
                "Measure that `precision` applies to."),
        quantity("horizon", Dimension::duration,
-                "Simulated time per run. If omitted, `nines plan` uses the planning horizon.")
+                "Simulated time per run. If omitted, it is the lifetime if the years of any design "
+                "differ, and `nines plan` uses the planning horizon.")
            .above_zero()
            .by_default("1y", "results are reported per year"),
        seed,

@@ -48,7 +48,7 @@ double failure_rate_in_run(const Model& model, const Campaign& campaign, Failure
 }
 
 CauseScaling::CauseScaling(const Model& model, const Campaign& campaign,
-                           const ServiceEstimates& service, bool of_requests)
+                           const ServiceEstimates& service)
     : component_count_(model.components.size()) {
   for (std::uint32_t m = 0; m < model.failure_modes.size(); ++m) {
     const FailureMode& mode = model.failure_modes[m];
@@ -59,17 +59,11 @@ CauseScaling::CauseScaling(const Model& model, const Campaign& campaign,
                       down_s - repair_s});
   }
   nominal_downtime_per_uptime_ = downtime_per_uptime(std::vector<ModeFactors>(modes_.size()));
-  const double downtime_share =
-      of_requests ? std::min(1.0, service.unavailability.value /
-                                      failed_request_share(service).value_or(Estimate{}).value)
-                  : 1.0;
-  add_cut_sets(model, service, downtime_share);
+  add_cut_sets(model, service);
   // The triggers that are left over after the cut sets are those of delays and partial outages.
   const ServiceEstimates::MinorCauseShares& minor = service.minor_shares;
   std::vector<double> triggers =
-      of_requests
-          ? shares_by_mode(model, service.failed_requests_by_cause, minor.failed_requests_by_cause)
-          : shares_by_mode(model, service.downtime_by_cause, minor.downtime_by_cause);
+      shares_by_mode(model, service.downtime_by_cause, minor.downtime_by_cause);
   const std::vector<double> explained = trigger_shares_of_cut_sets();
   for (std::size_t m = 0; m < modes_.size(); ++m)
     triggers[m] = std::max(0.0, triggers[m] - explained[m]);
@@ -89,8 +83,7 @@ std::vector<double> CauseScaling::downtime_per_uptime(
   return by_component;
 }
 
-void CauseScaling::add_cut_sets(const Model& model, const ServiceEstimates& service,
-                                double weight) {
+void CauseScaling::add_cut_sets(const Model& model, const ServiceEstimates& service) {
   std::map<std::string_view, std::uint32_t> component_by_name;
   for (std::uint32_t c = 0; c < model.components.size(); ++c) {
     if (nominal_downtime_per_uptime_[c] > 0) component_by_name[model.components[c].name] = c;
@@ -98,7 +91,8 @@ void CauseScaling::add_cut_sets(const Model& model, const ServiceEstimates& serv
   for (const std::vector<CauseShare>* sets :
        {&service.downtime_by_cut_set, &service.minor_shares.downtime_by_cut_set}) {
     for (const CauseShare& set : *sets) {
-      CutSetShare cut{{}, weight * set.share.value};
+      if (set.causes.back().kind == Cause::Kind::partial_outage) continue;
+      CutSetShare cut{{}, set.share.value};
       for (const Cause& cause : set.causes) {
         const auto found = component_by_name.find(cause.subject);
         if (cause.kind == Cause::Kind::component && found != component_by_name.end())

@@ -25,8 +25,7 @@ class CauseScaling {
  public:
   /// `service` needs `EstimateDetail::with_causes`. If `of_requests`, the prediction is of its
   /// failed requests, and otherwise of its downtime.
-  CauseScaling(const Model& model, const Campaign& campaign, const ServiceEstimates& service,
-               bool of_requests);
+  CauseScaling(const Model& model, const Campaign& campaign, const ServiceEstimates& service);
 
   /// Returns the prediction divided by the nominal result. `factors` is by `FailureModeId`.
   double ratio(const std::vector<ModeFactors>& factors) const;
@@ -42,7 +41,7 @@ class CauseScaling {
     double share;
   };
   std::vector<double> downtime_per_uptime(const std::vector<ModeFactors>& factors) const;
-  void add_cut_sets(const Model& model, const ServiceEstimates& service, double weight);
+  void add_cut_sets(const Model& model, const ServiceEstimates& service);
   std::vector<double> trigger_shares_of_cut_sets() const;
   void add_triggers(std::vector<double> shares, double weight);
 

@@ -191,8 +191,7 @@ std::optional<InputInfluence> InputInfluence::measure(
   for (VariedInput& input : inputs) influence.inputs_.push_back({std::move(input)});
   influence.assign_roles(*loaded.topology);
   for (const TrialMeasure& measure : measures) {
-    influence.scalings_.emplace_back(*system.model, campaign, estimates.services[measure.service],
-                                     measure.is_of_requests);
+    influence.scalings_.emplace_back(*system.model, campaign, estimates.services[measure.service]);
   }
   InputTrials trials(loaded, campaign, nominal, trim, measures);
   Planner planner(influence, trials,

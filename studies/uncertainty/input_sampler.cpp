@@ -9,7 +9,6 @@
 #include "engine/base/hash.hpp"
 #include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/parallel_tasks.hpp"
 
@@ -135,7 +134,7 @@ class InputSampler::Worker {
       }
     }
     // Only plain runs count the offered requests.
-    if (std::ranges::any_of(system.services, &CompiledService::has_load))
+    if (std::ranges::any_of(system.services, &CompiledService::has_workload))
       plain_runs = std::max(plain_runs, std::uint32_t{1});
     std::unique_ptr<BlockSummary> plain;
     if (plain_runs > 0) {
@@ -182,7 +181,6 @@ InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, s
     if (nominal == nullptr || estimates.services.empty()) continue;
     service.uses_rare_events = estimates.services[s].rare_event_runs > 0;
     const RunsSummary& summary = nominal_summary(*nominal, service.uses_rare_events);
-    service.is_judged_by_requests = failed_requests_exceed_downtime(estimates.services[s]);
     service.downtime_relative_variance =
         relative_variance_of_runs(summary.service(s).downtime_and_outage_sums, summary.runs);
     service.failed_requests_relative_variance =

@@ -73,20 +73,10 @@ class InputSampler {
   struct Service {
     std::size_t index = 0;  ///< in `System::services`
     bool uses_rare_events = false;
-    /// True if the nominal failed requests exceed the downtime, and so are the main measure.
-    bool is_judged_by_requests = false;
     /// The variance of one run's downtime over its squared mean, in the nominal outcome; 0 if that
     /// had no downtime. Used to estimate the variance of a sample that has only one run.
     double downtime_relative_variance = 0.0;
     double failed_requests_relative_variance = 0.0;  ///< the same for the failed requests
-
-    double main_relative_variance() const {
-      return is_judged_by_requests ? failed_requests_relative_variance : downtime_relative_variance;
-    }
-    const std::vector<MeanWithVariance>& main_measure(
-        const InputSampleResults::Service& samples) const {
-      return is_judged_by_requests ? samples.failed_request_share : samples.unavailability;
-    }
   };
   /// Returns the top-level services.
   const std::vector<Service>& services() const { return services_; }

@@ -123,9 +123,7 @@ void InputTrials::simulate(Trial& trial, std::size_t batch_count,
       const auto& summary =
           static_cast<const RunsSummary&>(measure.uses_rare_events && plan ? *rare_events : *plain);
       const ServiceSummary& sums = summary.service(measure.service);
-      means.push_back(measure.is_of_requests
-                          ? sums.failed_requests.x / sums.offered_requests
-                          : sums.downtime_and_outage_sums.x / summary.total_simulated_s);
+      means.push_back(sums.downtime_and_outage_sums.x / summary.total_simulated_s);
     }
   }
 }

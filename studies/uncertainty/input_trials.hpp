@@ -15,7 +15,6 @@ namespace nines {
 /// What is measured of one top-level service, and how.
 struct TrialMeasure {
   std::size_t service = 0;  ///< in `System::services`
-  bool is_of_requests = false;
   bool uses_rare_events = false;
 };
 

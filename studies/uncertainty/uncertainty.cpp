@@ -130,8 +130,7 @@ InputUncertainty summarise_input_samples(const Topology& topology, const InputSa
         ServiceUncertainty{samples.name, decompose_variance(samples.unavailability),
                            decompose_variance(samples.outages_per_year),
                            decompose_variance(samples.failed_request_share)});
-    for (const std::size_t d :
-         most_influential_inputs(sampler.factors(), sampler.services()[s].main_measure(samples))) {
+    for (const std::size_t d : most_influential_inputs(sampler.factors(), samples.unavailability)) {
       service.dominant_input_offsets.push_back(topology.uncertainty_ranges[d].span.begin);
     }
   }
@@ -156,7 +155,7 @@ class RunsPerSampleChooser {
     if (sampler_.has_objectives()) require(false, kRunsPerSampleForObjectives, runs);
     for (const InputSampler::Service& service : sampler_.services()) {
       require(service.uses_rare_events,
-              service.main_relative_variance() / (kMaxSampleError * kMaxSampleError), runs);
+              service.downtime_relative_variance / (kMaxSampleError * kMaxSampleError), runs);
       if (service.uses_rare_events) require(true, kMinRareEventRunsPerSample, runs);
       std::uint32_t& count = service.uses_rare_events ? runs.rare_event : runs.plain;
       count = std::max(count, kMinRunsPerInputSample);
@@ -170,9 +169,8 @@ class RunsPerSampleChooser {
     for (std::size_t s = 0; s < pilot.services.size(); ++s) {
       const InputSampler::Service& service = sampler_.services()[s];
       const RunsSummary& summary = nominal_summary(nominal_, service.uses_rare_events);
-      if (!service.is_judged_by_requests && summary.service(service.index).runs_with_downtime == 0)
-        continue;
-      const auto variance = variance_of_logarithms(service.main_measure(pilot.services[s]));
+      if (summary.service(service.index).runs_with_downtime == 0) continue;
+      const auto variance = variance_of_logarithms(pilot.services[s].unavailability);
       const double growth =
           variance
               ? variance->noise / std::max(kTargetNoiseToInputVariance * variance->from_inputs(),
@@ -241,8 +239,7 @@ std::optional<InputUncertainty> predict_from_influences(
       interim_estimates(topology.system(), campaign, outcome, EstimateDetail::with_causes);
   std::vector<TrialMeasure> measures;
   for (const InputSampler::Service& service : sampler.services()) {
-    measures.push_back({service.index, service.is_judged_by_requests,
-                        service.uses_rare_events && !service.is_judged_by_requests});
+    measures.push_back({service.index, service.uses_rare_events});
   }
   std::vector<VariedInput> inputs;
   for (const UncertaintyRange& range : topology.uncertainty_ranges)

@@ -29,8 +29,7 @@ struct ServiceUncertainty {
   MeasureUncertainty unavailability;
   MeasureUncertainty outages_per_year;
   MeasureUncertainty failed_request_share = {};  ///< the unavailability if there is no workload
-  /// Source offsets of up to three inputs that explain most of the variance, best first: that of
-  /// the failed requests if `failed_requests_exceed_downtime`, otherwise that of the downtime.
+  /// Source offsets of up to three inputs that explain most of the variance, best first.
   std::vector<std::uint32_t> dominant_input_offsets = {};
 };
 
@@ -45,11 +44,10 @@ struct InputUncertainty {
 };
 
 /// Returns the 90 % range of the share of failed requests or of the unavailability, widened to
-/// cover its confidence interval. If failed requests exceed the downtime, only their range is
-/// reliable.
+/// cover its confidence interval.
 std::pair<double, double> range_with_input_uncertainty(const ServiceUncertainty& uncertainty,
                                                        const ServiceEstimates& nominal,
-                                                       bool is_of_requests);
+                                                       bool is_of_requests = false);
 
 /// Draws `samples` sets of inputs as a Latin hypercube (McKay, Beckman, Conover, Technometrics 21,
 /// 1979), and simulates each with its own seed after applying `trim`. An input is triangular over

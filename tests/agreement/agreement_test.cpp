@@ -351,7 +351,7 @@ TEST(Agreement, StructuralAnalysisMatchesMarkovChainOnExampleTopologies) {
       } catch (const std::runtime_error&) {
         continue;
       }
-      const double u = exact->services[system_index].unavailability;
+      const double u = exact->services[system_index].full_unavailability;
       EXPECT_NEAR(structure.unavailability_low, u, 1e-10 * u) << name;
       compared.push_back(name);
     }

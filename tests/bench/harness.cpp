@@ -11,6 +11,7 @@
 #include <malloc.h>
 
 #include "studies/estimate/campaign.hpp"
+#include "studies/estimate/period.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/loading/load.hpp"
 

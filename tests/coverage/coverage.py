@@ -85,9 +85,9 @@ def case_of(grammar, number):
         service.append(f"surges: {{{', '.join(entries['surges'])}}}")
     text += f"services:\n  s: {{{', '.join(service)}}}\n"
     laws = ["--memoryless"] if "memoryless" in entries["laws"] else []
+    first_year = ["--horizon", "1y"] if number % 2 == 1 and not entries["start"] else []
     return Case(number, " + ".join(entries["name"]), text,
-                [*laws, "--seed", str(number)],
-                [*laws, *(["--horizon", "1y"] if number % 2 == 1 and not entries["start"] else [])],
+                [*laws, *first_year, "--seed", str(number)], [*laws, *first_year],
                 "".join(entries["exact"]))
 
 

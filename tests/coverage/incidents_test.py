@@ -26,6 +26,9 @@ DAY_S = 86400
 YEAR_S = 365 * DAY_S
 MAX_OTHER_SHARE, TOLERANCE = 0.05, 0.15
 MAX_SCRIPTED_COMPONENTS = 4
+# A loss for good counts the writes of a lifetime, but no year loses more than all its writes. With
+# a fault in every run, that limit would hide the size of the loss.
+LIFETIME = "90d"
 # Both sides have sampling error, which changes a quantile at a jump by any factor.
 MIN_PASSING_SHARE = {"sums": 1, "more members": 1, "outages": 0.95, "lost writes": 0.9}
 
@@ -34,7 +37,8 @@ def run(text, *options):
     """Returns the JSON result and the outcomes of the runs, or None for an invalid topology."""
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "t.yaml").write_text(text)
-        done = subprocess.run([PROGRAM, "run", "t.yaml", "--json", "--threads", "1", *options],
+        done = subprocess.run([PROGRAM, "run", "t.yaml", "--json", "--threads", "1", *options,
+                               "--set", f"costs.lifetime={LIFETIME}"],
                               capture_output=True, text=True, cwd=folder)
         if done.returncode == 3:
             return None

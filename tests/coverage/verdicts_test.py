@@ -158,7 +158,7 @@ def figures_that_break_met_objectives(result):
         if objective["verdict"] != "met":
             continue
         kind, _, service = key.partition(":")
-        met = objective.get("met_probability_counting_requests", objective["met_probability"])
+        met = objective["met_probability"]
         if met["value"] < objective.get("required_share", 0):
             yield key + ": too few years"
         if objective.get("error_budget", {}).get("share_used", {}).get("value", 0) > 1:

@@ -10,6 +10,7 @@
 #include <QToolButton>
 
 #include "gui/style/formatting.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"

@@ -17,11 +17,13 @@ import sys
 import tempfile
 
 TICKS_PER_S, HORIZON_S, EPISODE_S = 10, 600, 180  # one write in each tick
+WRITES_OF_A_LIFETIME = TICKS_PER_S * 5 * 365 * 86400  # what a loss for good counts as
 # A set of writes is an integer, in which bit i is the write of tick i.
 
 # By seed and time. nines adds the writes of the last `lag` to those of the last `disk_lag`. That is
 # up to one lag too many if all members crash just after a pause in the writes (docs/limits.md).
-KNOWN_EXCESS = {(288, 484.9): 10}
+# It also adds the 5 s of writes that a demoted primary took to a loss for good at the same instant.
+KNOWN_EXCESS = {(288, 484.9): 10, (364, 409.9): 50}
 
 
 def count(writes):
@@ -197,6 +199,7 @@ class Replay:
     """What all policies share: failures, backups and the list of losses."""
 
     def __init__(self, design):
+        self.ticks_without_any_copy = set()
         self.design, self.tick, self.losses = design, 0, collections.Counter()
         self.members = {name: Member(name, design.disk_lag_s) for name in design.members}
         self.failed = collections.Counter()  # everything that is not a member
@@ -233,6 +236,8 @@ class Replay:
     def lose_writes_without_a_backup(self):
         if not any(m.has_data for m in self.members.values()):
             copies = [copy for copy in self.backups.values() if copy is not None]
+            if not copies:
+                self.ticks_without_any_copy.add(self.tick)
             self.lose(~min(copies, key=lambda copy: count(self.acknowledged & ~copy), default=0))
 
     def on_event(self, event):
@@ -480,10 +485,6 @@ class Raid(Replay):
         else:
             super().on_timer(path)
 
-    def lose_writes_without_a_backup(self):
-        if self.backups:  # otherwise the age of the restored data is unknown
-            super().lose_writes_without_a_backup()
-
     def settle(self):
         if not self.is_intact():
             for disk in self.members.values():
@@ -546,6 +547,8 @@ def check(nines, seed):
             elif "name" in event:
                 replay.on_event(event)
         replay.run_tick()
+    for tick in replay.ticks_without_any_copy & (set(+traced) | set(+replay.losses)):
+        replay.losses[tick] = WRITES_OF_A_LIFETIME
     ticks = sorted(set(+traced) | set(+replay.losses))
     return design.policy, topology, [(t / TICKS_PER_S, traced[t], replay.losses[t]) for t in ticks]
 

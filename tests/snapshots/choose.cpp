@@ -7,6 +7,7 @@
 #include <map>
 
 #include "studies/estimate/campaign.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/models/generated/topology_generator.hpp"

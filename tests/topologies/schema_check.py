@@ -187,7 +187,7 @@ BEYOND_A_SCHEMA = {
     "path-missing-for-writes", "profile-of-nothing", "profile-overlaps",
     "profile-overlaps-past-midnight", "profile-without-workload", "raid-level",
     "raid-of-disks-that-lose-nothing", "raid-of-groups", "raid-read-errors-without-size",
-    "raid-too-few-disks", "serves-at-least-without-workload", "spread-over-nobody",
+    "raid-too-few-disks", "impact-without-effect", "spread-over-nobody",
     "standby-inside-standby", "strike-in-no-mode", "strike-of-a-node", "strike-of-nobody",
     "through-without-effect", "unreached-group", "unreached-primary",
     "work-deadline-of-a-drain-that-never-blocks", "work-notice-one-at-a-time",

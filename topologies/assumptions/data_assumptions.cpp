@@ -133,7 +133,7 @@ void add_indestructible_data(AssumptionFinder& finder, const TopologyGroup& grou
   for (const MemberFacts& member : facts.members) {
     for (const FailureSpec& mode : member.failure_modes()) {
       if (mode.destroys_data.is_explicit()) return;
-      if (!keys.empty()) continue;
+      if (!keys.empty() || mode.error_share() > 0) continue;
       keys = {omitted_key(kIndestructibleData.keys[0], member.name)};
       keys[0].path[3] = mode.name.name;
     }

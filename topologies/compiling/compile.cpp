@@ -17,6 +17,7 @@
 #include "models/mechanisms/operators/crew.hpp"
 #include "models/services/service_gates.hpp"
 #include "topologies/compiling/components.hpp"
+#include "topologies/compiling/even_load.hpp"
 #include "topologies/compiling/fleet_services.hpp"
 #include "topologies/compiling/longest_recovery.hpp"
 #include "topologies/compiling/member_classes.hpp"
@@ -55,13 +56,9 @@ namespace {
 
 class TopologyCompiler {
  public:
-  TopologyCompiler(const Topology& topology, AddManualFaultMode manual_faults,
-                   OverloadEffect overload, System& system, ModelBuilder& model)
-      : topology_(topology),
-        manual_faults_(manual_faults),
-        overload_effect_(overload),
-        system_(system),
-        model_(model) {}
+  TopologyCompiler(const Topology& topology, AddManualFaultMode manual_faults, System& system,
+                   ModelBuilder& model)
+      : topology_(topology), manual_faults_(manual_faults), system_(system), model_(model) {}
 
   void compile(LargeNetworkThresholds network_thresholds) {
     compile_components(topology_, manual_faults_, repair_jobs_, system_, model_);
@@ -85,6 +82,8 @@ class TopologyCompiler {
         !topology_.scripted_faults.empty() || has_load_growth(topology_) ||
         has_scheduled_scale_out(topology_) || has_one_off_event(topology_);
     system_.longest_schedule_period_s = longest_schedule_period_s(topology_);
+    system_.longest_cycle_s = longest_cycle_s(topology_);
+    system_.yearly_change = find_yearly_change(topology_);
     NetworkGraph graph =
         build_network_graph(topology_, system_, has_network_links_, network_thresholds);
     const auto host_ports = attach_guests_to_hosts(topology_, system_, graph, model_);
@@ -434,6 +433,8 @@ class TopologyCompiler {
     consumer.client = spec.client;
     consumer.parent_service_index = parent;
     consumer.has_load = spec.has_load;
+    consumer.has_workload = spec.has_workload;
+    consumer.allows_partial_outage = true;  // what it does not take waits in the queue
     consumer.starts_at_queue = true;
     consumer.load_profile_levels = spec.load_profile_levels;
     consumer.surge_and_growth_factors = spec.surge_and_growth_factors;
@@ -452,7 +453,9 @@ class TopologyCompiler {
                                                           ServiceWiring& spec) {
     for (const RequestPath& path : service.paths) {
       ServiceWiring::Path& compiled_path = spec.paths.emplace_back();
-      compiled_path.offered_per_s = path.requests_per_s;
+      compiled_path.offered_per_s = spec.has_load == spec.has_workload
+                                        ? path.requests_per_s
+                                        : kEvenLoad_per_s * even_share_of(service, path);
       compiled_path.is_read = path.request_class == RequestClass::reads;
       for (const RequestStep& step : path.steps) {
         compiled_path.steps.push_back(
@@ -493,7 +496,8 @@ class TopologyCompiler {
       ServiceWiring spec;
       spec.name = service.name;
       spec.client = &system_.components[service.client_component];
-      spec.has_load = service.has_workload();
+      spec.has_workload = service.has_workload();
+      spec.has_load = spec.has_workload || needs_even_load(topology_, system_, service);
       spec.min_served_share = *service.spec.serves_at_least;
       spec.allows_partial_outage = service.spec.serves_at_least.is_explicit();
       const std::vector<std::vector<std::size_t>> paths_of_class = add_request_paths(service, spec);
@@ -510,8 +514,6 @@ class TopologyCompiler {
       spec.measures_write_latency = service.paths.size() == 1 && carries_writes(service.paths[0]);
       const std::size_t parent = specs.size();
       specs.push_back(spec);
-      specs.back().counts_overload_as_downtime = overload_effect_ == OverloadEffect::is_downtime &&
-                                                 spec.has_load && !spec.allows_partial_outage;
       std::vector<ServiceWiring> consumers;
       for (const RequestPath& path : service.paths) {
         if (path.queue) consumers.push_back(queue_consumer_spec(spec, service, path, parent));
@@ -614,7 +616,6 @@ class TopologyCompiler {
 
   const Topology& topology_;
   AddManualFaultMode manual_faults_;
-  OverloadEffect overload_effect_;
   System& system_;
   ModelBuilder& model_;
   RideThroughCompiler ride_throughs_{topology_, system_, model_};
@@ -635,23 +636,16 @@ class TopologyCompiler {
 
 std::unique_ptr<System> compile(const Topology& topology, DistributionForm distribution_form,
                                 AddManualFaultMode manual_faults,
-                                LargeNetworkThresholds network_thresholds,
-                                OverloadEffect overload) {
+                                LargeNetworkThresholds network_thresholds) {
   auto system = std::make_unique<System>();
   ModelBuilder model;
   if (distribution_form == DistributionForm::memoryless) make_memoryless(model);
-  TopologyCompiler(topology, manual_faults, overload, *system, model).compile(network_thresholds);
+  TopologyCompiler(topology, manual_faults, *system, model).compile(network_thresholds);
   system->member_classes = classify_members(topology);
   system->restart_of_dependants_s = restart_times_of_dependants_s(topology);
   system->costs = compile_costs(topology, *system);
   if (distribution_form != DistributionForm::memoryless)
     compile_end_of_life_renewals(topology, *system, model);
-  // Make overload count as downtime after compiling, so that it triggers no failover or alert.
-  for (CompiledService& service : system->services) {
-    if (service.available_and_not_overloaded == kNone<SignalId>) continue;
-    service.available = service.available_and_not_overloaded;
-    service.available_with_instant_failover = service.serves_load_with_instant_failover;
-  }
   system->model = model.build();
   system->distribution_form = distribution_form;
   system->has_maintenance_or_experiments =

@@ -13,15 +13,10 @@ namespace nines {
 enum class AddManualFaultMode : unsigned char { no, yes };
 inline constexpr const char* kManualFaultMode = "by hand";
 
-/// Whether an overloaded service counts as degraded or as down. A service that sets
-/// `serves_at_least` keeps its own threshold. The rest of the model is the same either way.
-enum class OverloadEffect : unsigned char { degrades, is_downtime };
-
 /// Compiles `topology`. Throws std::invalid_argument if two random streams have the same name.
 std::unique_ptr<System> compile(const Topology& topology,
                                 DistributionForm distribution_form = DistributionForm::as_written,
                                 AddManualFaultMode manual_faults = AddManualFaultMode::no,
-                                LargeNetworkThresholds network_thresholds = {},
-                                OverloadEffect overload = OverloadEffect::degrades);
+                                LargeNetworkThresholds network_thresholds = {});
 
 }  // namespace nines

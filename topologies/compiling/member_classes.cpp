@@ -12,20 +12,17 @@
 namespace nines {
 namespace {
 
-/// A difference shows this many relations away: member, link, switch, its failure domain.
-constexpr int kRefinementRounds = 4;
-
 class MemberClassifier {
  public:
   explicit MemberClassifier(const Topology& topology)
       : topology_(topology), classes_(topology.components.size() + topology.groups.size()) {}
 
-  std::vector<MemberClass> classify() {
+  std::vector<MemberClass> classify(int depth) {
     for (std::size_t c = 0; c < topology_.components.size(); ++c)
       classes_[c].kind += hash_of(*topology_.components[c].source);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) add_group(g);
     for_each_relation(topology_, [&](const Relation& r) { add_relation(r); });
-    for (int round = 0; round < kRefinementRounds; ++round) {
+    for (int round = 0; round < depth; ++round) {
       const std::vector<MemberClass> before = classes_;
       for (const Relation& r : relations_) {
         const std::uint64_t label = hash_mix(r.role, static_cast<std::uint64_t>(r.kind));
@@ -97,8 +94,8 @@ class MemberClassifier {
 
 }  // namespace
 
-std::vector<MemberClass> classify_members(const Topology& topology) {
-  return MemberClassifier(topology).classify();
+std::vector<MemberClass> classify_members(const Topology& topology, int depth) {
+  return MemberClassifier(topology).classify(depth);
 }
 
 }  // namespace nines

@@ -26,7 +26,7 @@ WriteSource write_source_of(const CompiledService& service, double offered_per_s
   writes.service_available = service.available;
   writes.offered_per_s = offered_per_s;
   writes.write_share = share;
-  if (service.has_load) {
+  if (service.has_workload) {
     writes.rate_source = service.metrics_source;
     writes.served_rate_index = service.metrics_offset + ServiceStateMetrics::kServedRateOffset;
     writes.former_primary_rate_index =

@@ -113,21 +113,20 @@ std::vector<Parameter> service_objective_keys(const std::string& subject) {
 Parameter served_share_key() {
   return quantity(
              "serves_at_least", Dimension::fraction,
-             "Minimum share of requests that must succeed for the service to count as up. Reads "
-             "and writes must each reach this share. If you omit this key, an overloaded service "
-             "counts as up, but its failed requests count against the availability SLO, and in a "
-             "plan as "
-             "downtime; a sharded service is up only while all of its shards are up.")
+             "Judges by time alone: the service is up while this share of its reads, and of its "
+             "writes, succeeds, and down otherwise. If you omit this key, a partial outage counts "
+             "by the share of requests that fail, and a sharded service is down while any shard "
+             "is.")
       .labelled("share of requests to serve")
-      .by_default("0 %", "a slow or overloaded service is degraded, not down")
+      .by_default("0 %", "applies only if you write it")
       .only_as_help_says();
 }
 
 MapSchema make_service_schema() {
   auto workload = std::make_shared<MapSchema>(MapSchema{
       "workload",
-      "Traffic that the service receives. Without a workload, a service is either fully up or "
-      "fully down.",
+      "Traffic that the service receives. Without a workload, the load is even and fills no "
+      "capacity.",
       {quantity("reads", Dimension::rate, "Rate of read requests.").labelled("read load"),
        quantity("writes", Dimension::rate, "Rate of write requests.").labelled("write load"),
        count("sessions", 1e12, "", "",

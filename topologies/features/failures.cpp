@@ -10,6 +10,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/delayed_repair.hpp"
 #include "topologies/features/domains.hpp"
 
@@ -43,6 +44,33 @@ void check_self_dependent_repairs(const Topology& topology, Diagnostics& diagnos
                   component.name, component.name),
           hint_to_write("write {}; the repair then starts after that time anyway", "or_after: 4h"));
     }
+  }
+}
+
+/// True if the component is in a group that requests pass. A dependency is only up or down.
+bool answers_requests(const Topology& topology, std::size_t component) {
+  const auto holds_it = [&](std::size_t group) {
+    return contains(topology.leaf_components({true, group}), component);
+  };
+  const auto passes_it = [&](const TopologyService& service) {
+    return std::ranges::any_of(service.groups(), holds_it);
+  };
+  return topology.components[component].is_network_node() &&
+         std::ranges::any_of(topology.services, passes_it);
+}
+
+void check_impact(const Topology& topology, std::size_t c, const FailureSpec& mode,
+                  Diagnostics& diagnostics) {
+  if (mode.error_share() == 0) return;
+  for (const SpecKey& key : SpecKeys{mode.effect, mode.destroys_data}) {
+    diagnostics.add_ineffective_key_error(key,
+                                          "with an 'impact' below 100 %, the component stays up");
+  }
+  const TopologyComponent& component = topology.components[c];
+  if (component.is_fleet() || !answers_requests(topology, c)) {
+    diagnostics.add_ineffective_key_error(
+        mode.impact,
+        Message("'{}' is in no 'through', so it answers no requests", component.declared_name()));
   }
 }
 
@@ -103,8 +131,10 @@ void check_keys_have_an_effect(const Topology& topology, const TopologyComponent
                                           Message("'{}' has no 'capacity'", component.name),
                                           hint_to_write("write {} beside it", "capacity: 150/s"));
   }
-  for (const FailureSpec& mode : component.failure_modes())
+  for (const FailureSpec& mode : component.failure_modes()) {
     check_failure_mode(component, mode, diagnostics);
+    check_impact(topology, index, mode, diagnostics);
+  }
 }
 
 void check_failure_times(const TopologyComponent& component, Diagnostics& diagnostics) {

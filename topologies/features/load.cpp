@@ -40,8 +40,7 @@ bool has_scheduled_scale_out(const Topology& topology) {
 
 void check_workload_settings(const TopologyService& service, Diagnostics& diagnostics) {
   const ServiceSpec& s = service.spec;
-  for (const SpecKey& key :
-       SpecKeys{s.profile, s.surges, s.growth, s.serves_at_least, s.request_cost}) {
+  for (const SpecKey& key : SpecKeys{s.profile, s.surges, s.growth, s.request_cost}) {
     if (service.has_workload()) continue;
     diagnostics.add_ineffective_key_error(key,
                                           Message("service '{}' has no workload", service.name),

@@ -4,8 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "models/mechanisms/schedule.hpp"
-
 namespace nines {
 namespace {
 
@@ -37,19 +35,24 @@ bool has_one_off_event(const Topology& topology) {
          });
 }
 
+std::vector<Schedule> all_schedules(const Topology& topology) {
+  std::vector<Schedule> all;
+  const auto add = [&](const auto& event) { all.push_back(schedule_of(*event.when)); };
+  for (const TopologyScriptedFault& fault : topology.scripted_faults) add(fault.spec);
+  for (const PlannedWork& work : topology.planned_work) add(work.spec);
+  for (const TopologyExperiment& experiment : topology.chaos_experiments) add(experiment.spec);
+  for (const TopologyService& service : topology.services) {
+    for (const SurgeSpec& surge : service.spec.surges) add(surge);
+  }
+  return all;
+}
+
 double longest_schedule_period_s(const Topology& topology) {
   double longest_s = 0.0;
-  const auto add = [&](double period_s) { longest_s = std::max(longest_s, period_s); };
-  for (const TopologyScriptedFault& fault : topology.scripted_faults)
-    add(schedule_of(*fault.spec.when).period_s);
-  for (const PlannedWork& work : topology.planned_work) add(schedule_of(*work.spec.when).period_s);
-  for (const TopologyExperiment& experiment : topology.chaos_experiments) {
-    add(schedule_of(*experiment.spec.when).period_s);
-  }
-  for (const TopologyService& service : topology.services) {
-    add(load_profile_period_s(service.spec.profile));
-    for (const SurgeSpec& surge : service.spec.surges) add(schedule_of(*surge.when).period_s);
-  }
+  for (const Schedule& schedule : all_schedules(topology))
+    longest_s = std::max(longest_s, schedule.period_s);
+  for (const TopologyService& service : topology.services)
+    longest_s = std::max(longest_s, load_profile_period_s(service.spec.profile));
   return longest_s;
 }
 

@@ -10,6 +10,7 @@
 #include "models/measures/costs.hpp"
 #include "models/measures/objectives.hpp"
 #include "models/services/service.hpp"
+#include "topologies/features/period.hpp"
 
 namespace nines {
 
@@ -51,6 +52,8 @@ struct System {
   bool has_maintenance_or_experiments = false;
   /// Longest period of any scheduled event. Infinity: a one-off event. 0: nothing is scheduled.
   double longest_schedule_period_s = 0.0;
+  double longest_cycle_s = 0.0;  ///< see period.hpp
+  YearlyChange yearly_change = YearlyChange::none;
   /// Longest mean time from a fault to recovery (repair plus restart, a group's failover or
   /// restore, operator response). Infinity if some failure is never repaired.
   double longest_mean_recovery_s = 0.0;

@@ -361,15 +361,16 @@ bool StructureFunction::is_path_available(const RequestPath& path, const Termina
 /// True if all paths are available or, with `serves_at_least`, enough of both reads and writes.
 bool StructureFunction::are_paths_available(const TerminalPredicates& state) const {
   const SpecKey& min_served_setting = service_.spec.serves_at_least;
-  const bool allows_partial = service_.has_workload() && min_served_setting.is_explicit();
+  const bool allows_partial = min_served_setting.is_explicit();
   std::map<RequestClass, std::pair<double, double>> rates;  // (offered, served) per second
   for (const RequestPath& path : service_.paths) {
     if (!carries_load(service_, path)) continue;
     const bool is_available = is_path_available(path, state, nullptr);
     if (!is_available && !allows_partial) return false;
     auto& [offered_per_s, served_per_s] = rates[path.request_class];
-    offered_per_s += path.requests_per_s;
-    served_per_s += is_available ? path.requests_per_s : 0.0;
+    const double path_per_s = service_.has_workload() ? path.requests_per_s : 1.0;
+    offered_per_s += path_per_s;
+    served_per_s += is_available ? path_per_s : 0.0;
   }
   constexpr double kTolerance = 1e-9;
   return std::all_of(rates.begin(), rates.end(), [&](const auto& entry) {

@@ -90,7 +90,7 @@ class StaticModelAssumptionChecker {
 
   void check_min_served_fraction() {
     const TopologyService& service = structure_function_.service();
-    if (service.has_workload() && *service.spec.serves_at_least > 0) {
+    if (*service.spec.serves_at_least > 0) {
       add_ignored_outage_cause(
           "'serves_at_least' makes availability depend on the fraction of requests served");
     }
@@ -531,9 +531,10 @@ std::vector<BasicEvent> spof_candidates(const Topology& topology) {
     const TopologyComponent& component = topology.components[c];
     if (component.has_network_role(NetworkRole::domain))
       add_common_cause_events(topology, c, members, candidates);
-    const bool degrades = std::ranges::any_of(
-        component.failure_modes(),
-        [](const FailureSpec& mode) { return mode.degraded && has_finite_mttf(mode); });
+    const bool degrades =
+        std::ranges::any_of(component.failure_modes(), [](const FailureSpec& mode) {
+          return (mode.degraded || mode.error_share() > 0) && has_finite_mttf(mode);
+        });
     if (can_cause_downtime(component, false) || degrades || lacks_failure_data(component))
       candidates.push_back({c, component.name, {}});
   }

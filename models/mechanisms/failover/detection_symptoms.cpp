@@ -84,7 +84,7 @@ SymptomClassifier::SymptomClassifier(const CompiledGroup::Member& member,
       heartbeat_loss_modes_.push_back(mode.id);
       continue;
     }
-    if (mode.capacity_factor < 1.0 || !mode.triggered_member_mode.empty()) continue;
+    if (mode.only_degrades() || !mode.triggered_member_mode.empty()) continue;
     ObservedSymptom symptom = mode.symptom == FailureSign::refused  ? ObservedSymptom::refused
                               : mode.symptom == FailureSign::errors ? ObservedSymptom::errors
                               : mode.symptom == FailureSign::hangs  ? ObservedSymptom::hangs

@@ -213,7 +213,7 @@ void compile_experiment(const std::string& name, CompiledGroup& group,
   }
   config.min_served_share = *experiment.serves;
   for (const CompiledService* service : services) {
-    const bool checks_share = config.min_served_share > 0 && service->has_load;
+    const bool checks_share = config.min_served_share > 0 && service->has_workload;
     config.services.push_back({service->available,
                                checks_share ? service->metrics_source : kNone<SignalFunctionId>,
                                service->metrics_offset});

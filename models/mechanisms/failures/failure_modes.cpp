@@ -97,7 +97,8 @@ DistributionPtr time_to_repair_of(const FailureSpec& mode) {
 }
 
 bool takes_component_down(const FailureSpec& mode) {
-  return !mode.degraded && !mode.strike && *mode.effect != FailureEffectKind::mute;
+  return !mode.degraded && mode.error_share() == 0 && !mode.strike &&
+         *mode.effect != FailureEffectKind::mute;
 }
 
 namespace {
@@ -191,6 +192,11 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
   schema->parameters = {
       failure_mode_effect_key(),
       degraded_capacity_key(),
+      quantity("impact", Dimension::fraction,
+               "Share of the component's requests that fail during this failure. Below 100 %, the "
+               "component stays up, and no health check notices. Default: 100 %.")
+          .labelled("share of users affected")
+          .above_zero(),
       parameter("counts_as", ValueType::text,
                 "Category of this failure mode in the downtime breakdown, such as `hardware`. "
                 "Default: the name of the failure mode."),
@@ -232,7 +238,7 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
 const MapSchema& short_failure_schema() {
   static const MapSchema schema = [] {
     MapSchema keys{"", "", failure_time_keys()};
-    for (const char* key : {"repair", "destroys_data"})
+    for (const char* key : {"repair", "impact", "destroys_data"})
       keys.parameters.push_back(*find_parameter(*failure_mode_schema(), key));
     return keys;
   }();
@@ -345,6 +351,13 @@ bool has_ageing(const FailureSpec& mode) {
   return std::isfinite(time_to_failure->mean()) && !time_to_failure->memoryless_rate();
 }
 
+double renewal_cycle_s(const FailureSpec& mode) {
+  if (mode.replaced) return *mode.replaced->after_s;
+  const DistributionPtr time_to_failure = time_to_failure_of(mode);
+  const bool is_fixed = has_ageing(mode) && time_to_failure->cv() == 0.0;
+  return is_fixed ? time_to_failure->mean() : 0.0;
+}
+
 Parameter latency_key() {
   return quantity("latency", Dimension::duration,
                   "One-way latency. It applies to both the request and the response.")
@@ -361,6 +374,7 @@ CompiledFailureMode make_compiled_mode(const FailureSpec& mode, FailureModeId id
   compiled.effective_mode_name = mode.imitated_mode.empty() ? compiled.name : mode.imitated_mode;
   compiled.id = id;
   compiled.capacity_factor = mode.degraded.value_or(1.0);
+  compiled.error_share = mode.error_share();
   const double default_cost = component.cost ? component.cost->repair.value_or(0.0) : 0.0;
   compiled.repair_cost = mode.repair_cost.value_or(default_cost);
   compiled.mean_repair_s = time_to_repair_of(mode)->mean();
@@ -396,6 +410,7 @@ FailureModeSpec make_engine_mode(const FailureSpec& mode, double age_s) {
                           ? RepairStart::by_reaction
                           : RepairStart::immediate;
   made.initial_age_s = age_s;
+  made.renewal_cycle_s = renewal_cycle_s(mode);
   made.is_root_cause = mode.is_root_cause;
   made.keeps_age_after_repair = mode.renews.is(false);
   return made;

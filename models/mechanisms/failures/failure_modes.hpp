@@ -47,6 +47,8 @@ std::vector<Parameter> failable_component_keys();
 std::vector<Parameter> serving_component_keys();
 /// True if the failure rate of `mode` depends on the age of the component.
 bool has_ageing(const FailureSpec& mode);
+/// Returns the fixed age at which the part is replaced or expires; 0 if there is none.
+double renewal_cycle_s(const FailureSpec& mode);
 /// Declares the `latency` key of a component that requests pass through.
 Parameter latency_key();
 

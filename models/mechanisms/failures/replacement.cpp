@@ -89,6 +89,7 @@ FailureModeSpec make_replacement_outage_mode(const std::string& wear_out_mode_na
   spec.repair_time = *replaced.takes;
   spec.cause_category = {"planned work"};
   spec.initial_age_s = age_s;
+  spec.renewal_cycle_s = *replaced.after_s;
   return spec;
 }
 

@@ -70,7 +70,7 @@ InFlightRequests::InFlightRequests(const std::string& name, const MaintenanceSpe
                                    std::vector<CompiledService>& services, ModelBuilder& model)
     : mean_overrun_s_(mean_overrun_s(spec, rollouts_per_stop)) {
   for (CompiledService& service : services) {
-    if (!service.has_load) continue;
+    if (!service.has_workload) continue;
     const MeasureId failed = model.add_measure(fmt::format("{}/cut off by {}", service.name, name));
     service.in_flight_failures.push_back({failed, start_timer});
     services_.push_back({service.metrics_source,

@@ -14,7 +14,7 @@ namespace {
 /// True if saturation can make a service unavailable, and not only slow or lossy.
 bool saturation_can_cause_downtime(const ServingGraph& graph) {
   const auto has_demands = [](const ServingGraph::Service& service) {
-    return service.min_served_share > 0 || service.counts_overload_as_downtime;
+    return service.min_served_share > 0;
   };
   const auto can_lose_all_capacity = [](const ServingGraph::Vertex& vertex) {
     return vertex.capacity_per_s == 0.0 ||

@@ -77,11 +77,6 @@ class PartsEvaluator final : public IncrementalEvaluator {
       caches_.emplace_back(shape, cache_bytes_);
     add_variant(FailoverTiming::actual);
     if (graph_.services.front().tracks_active_members) add_variant(FailoverTiming::instant);
-    std::size_t signal = 0;
-    for (const ServingGraph::Service& service : graph_.services) {
-      first_signal_by_service_.push_back(signal);
-      signal += variants_.size() * (service.counts_overload_as_downtime ? 2 : 1);
-    }
   }
 
   void update(const std::uint64_t* input_bits, std::span<const std::uint32_t> changed_inputs,
@@ -206,10 +201,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
       if (offered_per_s > 0 && !serves_enough(service, offered_per_s, totals.served_per_s[is_read]))
         is_available = false;
     }
-    const std::size_t signal = first_signal_by_service_[s] + variant;
-    outputs.set_signal(signal, is_available);
-    if (service.counts_overload_as_downtime)
-      outputs.set_signal(signal + variants_.size(), is_available && totals.saturated_routes == 0);
+    outputs.set_signal(s * variants_.size() + variant, is_available);
     if (variant != 0 || !service.has_load) return;
 
     ServiceStateMetrics metrics;
@@ -297,7 +289,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
     ResponseDistributionRegistry unused;
     graph_.evaluate(input_bits, signals.data(), numbers.data(), unused);
     for (std::size_t s = 0; s < graph_.services.size(); ++s) {
-      const std::size_t signal = first_signal_by_service_[s];
+      const std::size_t signal = s * variants_.size();
       CHECK(is_input_on(outputs.bits(), static_cast<int>(signal)) == (signals[signal] != 0),
             "parts give service {} of {} the wrong availability", s, function_->whole.name);
       if (!graph_.services[s].has_load) continue;
@@ -329,7 +321,6 @@ class PartsEvaluator final : public IncrementalEvaluator {
   std::shared_ptr<const SplitFunction> function_;
   const ServiceParts& parts_ = function_->parts;
   const ServingGraph& graph_ = *parts_.graph;
-  std::vector<std::size_t> first_signal_by_service_;
   std::vector<std::uint64_t> keys_ = std::vector<std::uint64_t>(parts_.key_word_count);
   std::size_t cache_bytes_ = 0;
   std::vector<PartCache> caches_;  ///< by shape

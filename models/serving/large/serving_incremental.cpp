@@ -68,8 +68,7 @@ class PooledServiceEvaluator final : public PooledEvaluator {
         registry_(std::move(registry)),
         number_count_(graph().numeric_output_count()) {
     for (const ServingGraph::Service& service : graph().services) {
-      const std::size_t kinds = service.counts_overload_as_downtime ? 2 : 1;
-      signal_count_ += service.tracks_active_members ? 2 * kinds : kinds;
+      signal_count_ += service.tracks_active_members ? 2 : 1;
     }
   }
 

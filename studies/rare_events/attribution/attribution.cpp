@@ -20,6 +20,7 @@ ImpactAttribution::ImpactAttribution(DowntimeAndLossLedger& ledger)
 void ImpactAttribution::on_run_begin(const ObserverRunView& snapshot) {
   ledger_.cause_finder.on_run_begin();
   outage_attribution_.on_run_begin();
+  request_attribution_.on_run_begin();
   loss_attribution_.reset_write_history(snapshot.time_s);
   loss_attribution_.update_write_rates(snapshot);
 }
@@ -125,11 +126,11 @@ void ImpactAttribution::set_weight(double t_s, double weight) {
   counting_.sampling_weight = weight;
 }
 
-void ImpactAttribution::end_run(double t_s) {
-  request_attribution_.accumulate_failed_requests(t_s);
-  outage_attribution_.end_run(t_s);
+void ImpactAttribution::end_run(double t_s, Simulator& simulator) {
+  request_attribution_.end_run(t_s);
   const bool is_steady_state = counting_.attribution_start_s == kAttributedToTrunk;
   loss_attribution_.end_run(t_s, is_steady_state ? nullptr : state_);
+  outage_attribution_.end_run(t_s, simulator);
 }
 
 bool ImpactAttribution::may_count_more_impact() const {

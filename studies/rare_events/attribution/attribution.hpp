@@ -38,7 +38,8 @@ class ImpactAttribution final : public Observer {
   }
   void set_weight(double t_s, double weight);
   /// Counts the outages, failing requests and losses still in progress, up to the horizon `t_s`.
-  void end_run(double t_s);
+  /// The state of `simulator` is then of no further use, and it may have lost its draw hook.
+  void end_run(double t_s, Simulator& simulator);
   bool may_count_more_impact() const;
 
   CauseTime counted_cause_time() const { return counting_.counted_cause_time; }

@@ -36,6 +36,7 @@ struct IncidentRecord {
     outage_length,
     recovery_point,
     guests_down,
+    partial_outage_length,  ///< of one that lasts; see failed_share.hpp
   };
   const IncidentKey* incident = nullptr;
   Quantity quantity{};

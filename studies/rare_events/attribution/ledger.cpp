@@ -70,6 +70,20 @@ void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
   add_branch_impact({impact_index, amount, weight * amount, weight}, *counting.own_impacts);
 }
 
+void DowntimeAndLossLedger::add_downtime(std::size_t service, const ImpactCountingState& counting,
+                                         double from_s, double to_s, double share) {
+  add_impact(ImpactIndexer::downtime_index(service), counting, share * (to_s - from_s));
+  WeightedServiceTotals& totals = service_totals[service];
+  const double weight = counting.sampling_weight * share;
+  const ServiceHours* const hours = measure_options.objectives.service_hours.get();
+  if (hours != nullptr)
+    totals.service_hours_downtime_s += weight * hours->time_in_service_hours_s(from_s, to_s);
+  if (const auto& priced_hours = system.services[service].downtime_cost_hours)
+    totals.priced_downtime_s += weight * priced_hours->time_in_service_hours_s(from_s, to_s);
+  if (!system.services[service].parent_service_index)
+    totals.by_year.add_downtime(years, from_s, to_s, weight, hours);
+}
+
 void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& totals) {
   auto entry =
       std::ranges::lower_bound(totals, impact.impact_index, {}, &BranchImpact::impact_index);

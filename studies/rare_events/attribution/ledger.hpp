@@ -40,7 +40,7 @@ struct ImpactIndexer {
 struct WeightedValue {
   double value;
   double weight;
-  bool is_censored = false;  ///< the outage was still in progress at the horizon
+  bool is_censored = false;  ///< the outage had not ended when `follow_outages` gave up
 };
 
 /// Importance-weighted totals of one service, summed over a run and the branches split off it.
@@ -53,10 +53,12 @@ struct WeightedServiceTotals {
   /// Downtime from cut sets that the search before sampling did not find.
   double unforeseen_cut_set_downtime_s = 0.0;
   double degraded_time_s = 0.0;  ///< time in which the service is up but fails requests
-  std::map<std::uint32_t, double>
-      downtime_by_cause;  ///< keyed by the cause ids of `RootCauseFinder`
+  double full_downtime_s = 0.0;
+  double later_downtime_s = 0.0;  ///< of the outages in progress at the horizon, after it
+  YearlyTotals by_year;
+  AmountsById downtime_by_cause;  ///< keyed by the cause ids of `RootCauseFinder`
   std::map<std::uint32_t, double> downtime_by_crew_phase;
-  std::map<std::uint32_t, double> failed_requests_by_cause;
+  AmountsById failed_requests_by_cause;
   CutSetTracker::DowntimeByCutSet downtime_by_cut_set;
   std::vector<WeightedValue> outage_durations_s;
   std::vector<IncidentRecord> incidents;
@@ -101,6 +103,9 @@ struct DowntimeAndLossLedger {
     return 8 * (cut_finder.step_count() + attribution_cut_finder.step_count());
   }
   void add_impact(std::size_t impact_index, const ImpactCountingState& counting, double amount);
+  /// Adds `share` of the time from `from_s` to `to_s`, to all totals but those by cause.
+  void add_downtime(std::size_t service, const ImpactCountingState& counting, double from_s,
+                    double to_s, double share);
   /// Searches and pilots need no incidents.
   bool records_incidents() const { return !on_failure_set_found && !measure_options.only_totals; }
   /// Returns the impaired members of the group with the most impaired members, in ascending order.
@@ -116,6 +121,7 @@ struct DowntimeAndLossLedger {
   const RareEventSourceList& sources;
   const RarityAndBlameRules* rules;
   const MeasureOptions& measure_options;
+  Years years;
   ImpactIndexer impact_indexer;
   CutFinder cut_finder;
   RootCauseFinder cause_finder;

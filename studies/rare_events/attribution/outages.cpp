@@ -14,12 +14,6 @@ namespace {
 // the service down, the same branches count the downtime of each affected shard or class.
 constexpr std::ptrdiff_t kMaxSubServicesWithOwnCauses = 32;
 
-bool is_load_change(const Model& model, EventSourceId event) {
-  const std::size_t timer = index(event) - index(model.event_source(TimerId{}));
-  return timer < model.timers.size() && (model.timers[timer].role == TimerRole::load_profile ||
-                                         model.timers[timer].role == TimerRole::load_growth);
-}
-
 }  // namespace
 
 OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
@@ -104,6 +98,7 @@ void OutageAttribution::forget_cause(CauseTime cause_time) {
 
 void OutageAttribution::open_outage(Outage outage) {
   outage.share_since_s = outage.start_s;
+  outage.cut_set_tracker.begin_outage(outage.start_s);
   if (ledger_.system.services[outage.service].fleet) outage.share_down = 0.0;
   outage_by_service_[outage.service] = static_cast<std::uint32_t>(open_outages_.size());
   open_outages_.push_back(std::move(outage));
@@ -323,23 +318,27 @@ void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunVi
     accumulate_downtime(outage, snapshot.time_s);
     outage.is_counted_by_this_run = is_counted_here;
     outage.counted_until_s = snapshot.time_s;
-    outage.cut_set_tracker.begin_outage(snapshot.time_s);
     if (is_counted_here && outage.has_observed_start && outage.start_s == snapshot.time_s) {
       if (!has_fleet) totals.outage_count += counting_.sampling_weight;
       if (outage.is_first_in_run) totals.first_outage_count += counting_.sampling_weight;
     }
   }
   // A search for failure sets needs no breakdown by cause.
-  if (!is_counted_here || ledger_.on_failure_set_found || ledger_.measure_options.only_totals)
-    return;
+  if (ledger_.on_failure_set_found || ledger_.measure_options.only_totals) return;
+  // Whoever counts the outage later needs to know which failure completed each cut set.
+  outage.cut_set_tracker.update(ledger_.cause_finder, outage.service, snapshot, account_of(outage));
+  if (!is_counted_here) return;
   const std::uint32_t crew_phase =
       awaited_incident_phase(*ledger_.system.model, ledger_.system.services[outage.service],
                              ledger_.cause_finder, outage.cause, snapshot.state);
   if (crew_phase != outage.awaited_incident_phase) accumulate_downtime(outage, snapshot.time_s);
   outage.awaited_incident_phase = crew_phase;
-  outage.cut_set_tracker.update(ledger_.cut_finder, outage.service, snapshot,
-                                totals.downtime_by_cut_set,
-                                counting_.sampling_weight * outage.share_down);
+}
+
+CutSetTracker::Account OutageAttribution::account_of(const Outage& outage) {
+  WeightedServiceTotals& totals = ledger_.service_totals[outage.service];
+  return {totals.downtime_by_cut_set, totals.downtime_by_cause, outage.cause,
+          outage.is_counted_by_this_run ? counting_.sampling_weight * outage.share_down : 0.0};
 }
 
 double OutageAttribution::time_in_service_hours_s(double from_s, double to_s) const {
@@ -361,22 +360,19 @@ void OutageAttribution::record_incident(const Outage& outage, double t_s,
 }
 
 void OutageAttribution::accumulate_downtime(Outage& outage, double t_s) {
+  outage.cut_set_tracker.accumulate_downtime(t_s, account_of(outage));
   if (!outage.is_counted_by_this_run) return;
   WeightedServiceTotals& totals = ledger_.service_totals[outage.service];
   const double from_s = std::exchange(outage.counted_until_s, t_s);
   const double weight = counting_.sampling_weight * outage.share_down;
   const double weighted_s = weight * (t_s - from_s);
-  outage.cut_set_tracker.accumulate_downtime(t_s, totals.downtime_by_cut_set, weight);
   if (!(weighted_s > 0)) return;
   const double downtime_s = outage.share_down * (t_s - from_s);
-  ledger_.add_impact(ImpactIndexer::downtime_index(outage.service), counting_, downtime_s);
+  ledger_.add_downtime(outage.service, counting_, from_s, t_s, outage.share_down);
+  totals.full_downtime_s += weighted_s;
   if (outage.awaited_incident_phase != 0)
     totals.downtime_by_crew_phase[outage.awaited_incident_phase] += weighted_s;
   record_incident(outage, t_s, IncidentRecord::Quantity::downtime, downtime_s);
-  totals.downtime_by_cause[outage.cause] += weighted_s;
-  totals.service_hours_downtime_s += weight * time_in_service_hours_s(from_s, t_s);
-  if (const auto& priced_hours = ledger_.system.services[outage.service].downtime_cost_hours)
-    totals.priced_downtime_s += weight * priced_hours->time_in_service_hours_s(from_s, t_s);
   if (outage.has_unforeseen_cut_set) totals.unforeseen_cut_set_downtime_s += weighted_s;
 }
 
@@ -385,10 +381,10 @@ void OutageAttribution::accumulate_downtime(double t_s) {
 }
 
 /// Ends an outage. Its duration and the objectives that it violates go to its final cause.
-void OutageAttribution::end_outage(Outage& outage, double t_s) {
+void OutageAttribution::end_outage(Outage& outage, double t_s, double later_s) {
   accumulate_downtime(outage, t_s);
   if (!outage.is_multi_failure) ledger_.has_single_failure_outage = true;
-  const double duration_s = t_s - outage.start_s;
+  const double duration_s = t_s + later_s - outage.start_s;
   if (outage.is_counted_by_this_run && outage.has_observed_start && counting_.sampling_weight > 0) {
     ledger_.service_totals[outage.service].outage_durations_s.push_back(
         {duration_s, counting_.sampling_weight, outage.is_censored});
@@ -414,10 +410,32 @@ void OutageAttribution::end_outage(Outage& outage, double t_s) {
     counting_.record_objective_violation(ObjectiveKind::availability, outage.cause_time, ledger_);
 }
 
-void OutageAttribution::end_run(double t_s) {
-  for (Outage& outage : open_outages_) {
-    outage.is_censored = true;
-    end_outage(outage, t_s);
+void OutageAttribution::end_run(double t_s, Simulator& simulator) {
+  if (open_outages_.empty()) return;
+  std::vector<OpenOutage> followed;
+  for (const Outage& outage : open_outages_) {
+    const std::string& name = ledger_.system.services[outage.service].name;
+    followed.push_back({outage.service, outage.start_s,
+                        ledger_.measure_options.objectives.for_service(name).rto_s.value_or(0.0),
+                        false, t_s});
+  }
+  if (is_counting_outage() && ledger_.rules != nullptr) {
+    const auto events_in_run = static_cast<std::uint64_t>(
+        ledger_.system.model->expected_events_per_s() * (t_s - counting_.warm_up_end_s));
+    simulator.set_draw_hook(nullptr);
+    follow_outages(simulator, ledger_.system.services, followed, t_s, events_in_run,
+                   std::atomic(false));
+  }
+  // In steady state, the outages at the start of the run make up for what these lack.
+  const bool is_steady_state = counting_.attribution_start_s == kAttributedToTrunk;
+  for (std::size_t i = 0; i < followed.size(); ++i) {
+    Outage& outage = open_outages_[i];
+    outage.is_censored = followed[i].is_censored;
+    end_outage(outage, t_s, followed[i].until_s - t_s);
+    if (outage.is_counted_by_this_run && !is_steady_state) {
+      ledger_.service_totals[outage.service].later_downtime_s +=
+          counting_.sampling_weight * followed[i].later_downtime_s;
+    }
   }
 }
 

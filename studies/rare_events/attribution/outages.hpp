@@ -34,8 +34,8 @@ class OutageAttribution {
   void end_instant(const ObserverRunView& snapshot);
   /// Adds the downtime up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_downtime(double t_s);
-  /// Ends the outages in progress at the horizon, and marks them as censored.
-  void end_run(double t_s);
+  /// Ends the outages in progress at the horizon. `simulator` runs on, to find their lengths.
+  void end_run(double t_s, Simulator& simulator);
 
   /// Returns whether an outage that is attributed to this run or branch is in progress.
   bool is_counting_outage() const;
@@ -90,7 +90,9 @@ class OutageAttribution {
   void accumulate_downtime(Outage& outage, double t_s);
   void record_incident(const Outage& outage, double t_s, IncidentRecord::Quantity quantity,
                        double value);
-  void end_outage(Outage& outage, double t_s);
+  /// The outage goes on for `later_s` after the horizon.
+  void end_outage(Outage& outage, double t_s, double later_s = 0.0);
+  CutSetTracker::Account account_of(const Outage& outage);
   double time_in_service_hours_s(double from_s, double to_s) const;
 
   DowntimeAndLossLedger& ledger_;

@@ -1,4 +1,5 @@
-// Attributes failed requests to the failures that caused them, and counts them.
+// Attributes failed requests to the failures that caused them, and counts them. While the service
+// is up, they are also its partial downtime.
 #pragma once
 
 #include <span>
@@ -27,6 +28,8 @@ class FailedRequestAttribution {
   void end_instant(double t_s, const OutageAttribution& outages);
   /// Adds failed requests up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_failed_requests(double t_s);
+  void on_run_begin();
+  void end_run(double t_s);
   void reset_cause_times();
   /// Returns the failing requests of this cause to the trunk.
   void forget_cause(CauseTime cause_time);
@@ -35,26 +38,36 @@ class FailedRequestAttribution {
   bool has_failing_requests() const;
 
  private:
-  /// The failing requests of one service that has a workload.
+  /// The failing requests of one service that has a load.
   struct FailingRequests {
     std::size_t service = 0;
     double failing_per_s = 0.0;
+    double offered_per_s = 0.0;
+    FailedShare failed = {};
+    ImpairmentClock impairment = {};  ///< of the partial outage that this run or branch counts
     std::uint32_t cause = 0;  ///< `RootCauseFinder` id of the cause of the first failed request
     bool has_started_failing = false;  ///< requests began to fail in the current instant
     /// Cause time of the first failed request; kept after that cause's episode has ended.
     CauseTime first_cause_time = kAttributedToTrunk;
     // The failing requests that this run or branch counts, constant since `counted_until_s_`.
     double counted_failures_per_s = 0.0;
-    std::uint32_t counted_cause = 0;
-    bool is_degraded = false;  ///< requests fail although the service is up
+    FailedShare counted = {};
+    const IncidentKey* combination = nullptr;  ///< null while one event explains the failures
+    bool is_degraded = false;                  ///< requests fail although the service is up
   };
   struct InFlightFailure {
     std::size_t service = 0;
     EventSourceId cause{};
     double requests = 0.0;
   };
-  void count_in_flight_failures();
-  CauseTime cause_time_while_service_up(FailingRequests& load, bool has_started_failing);
+  void count_in_flight_failures(double t_s);
+  void add_partial_downtime(const FailingRequests& load, const FailedShare::Part& part,
+                            double from_s, double to_s);
+  void record_incident(const FailingRequests& load, EventSourceId event,
+                       IncidentRecord::Quantity quantity, double value);
+  void time_impairment(FailingRequests& load, double t_s, bool is_impaired);
+  CauseTime cause_time_while_service_up(FailingRequests& load, bool has_started_failing,
+                                        const IncidentKey*& combination);
 
   DowntimeAndLossLedger& ledger_;
   const ImpactCountingState& counting_;

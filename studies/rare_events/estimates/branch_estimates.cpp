@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/rare_events/estimates/histogram.hpp"
@@ -39,6 +40,10 @@ class RareEventEstimateReplacer {
     to.effective_runs = from.effective_runs;
     set_unavailability(from.unavailability, to);
     to.priced_downtime_per_year_s = from.priced_downtime_per_year_s;
+    for (std::size_t year = 0; year < to.years.size(); ++year) {
+      to.years[year].downtime_s = from.years[year].downtime_s;
+      to.years[year].unavailability_for_slo = from.years[year].unavailability_for_slo;
+    }
     to.downtime_by_cause = from.downtime_by_cause;
     to.downtime_by_category = from.downtime_by_category;
     to.downtime_by_cut_set = from.downtime_by_cut_set;
@@ -56,7 +61,8 @@ class RareEventEstimateReplacer {
     to.unforeseen_cut_set_downtime_share.high = std::min(
         1.0, to.unforeseen_cut_set_downtime_share.high +
                  sums_for_key(branch_sums.extra_measure_sums, kUndiscoveredOutageShareKey).max_x);
-    replace_outage_estimates(branch_sums.extra_measure_sums, from, to);
+    if (from.outages_per_year.value > 0 || !from.full_outage_per_year_s)
+      replace_outage_estimates(branch_sums.extra_measure_sums, from, to);
   }
 
   void replace_request_estimates(std::size_t s, const ServiceEstimates& from,
@@ -130,6 +136,7 @@ class RareEventEstimateReplacer {
 
   void replace_outage_estimates(const KeyedSums& keyed_sums, const ServiceEstimates& from,
                                 ServiceEstimates& to) const {
+    to.full_outage_per_year_s = from.full_outage_per_year_s;
     to.outages_per_year = from.outages_per_year;
     to.outage_duration_s = from.outage_duration_s;
     to.time_between_outages_s = from.time_between_outages_s;
@@ -172,8 +179,15 @@ class RareEventEstimateReplacer {
   EstimateDetail detail_;
 };
 
+bool has_partial_downtime(const CampaignOutcome& outcome) {
+  return std::ranges::any_of(outcome.summary.services, &ServiceSummary::has_partial_downtime) ||
+         std::ranges::any_of(outcome.rare_event_summary->services,
+                             &ServiceSummary::has_partial_downtime);
+}
+
 /// Returns whether rare-event sampling counts violations of `objective` as the plain runs do.
 bool can_estimate_objective_from_branches(const System& system, const Campaign& campaign,
+                                          const CampaignOutcome& outcome,
                                           const ObjectiveEstimate& objective) {
   // Rare-event sampling does not count violations per service, nor check request objectives.
   const auto service_count =
@@ -181,15 +195,15 @@ bool can_estimate_objective_from_branches(const System& system, const Campaign& 
   if ((!objective.subject.empty() && service_count > 1) ||
       objective.kind == ObjectiveKind::requests)
     return false;
-  // Rare-event sampling does not split a run into SLO windows.
-  if (objective.window_s) return false;
+  // Rare-event sampling does not judge SLO windows, single years or partial outages.
+  if (objective.window_s || objective.is_of_worst_year ||
+      (objective.is_slo() && years_of(campaign).are_several()) ||
+      (!objective.is_rpo() && has_partial_downtime(outcome)))
+    return false;
   // Rare-event sampling checks the lost writes of each group separately, not their sum.
   const auto replicated_groups = std::ranges::count_if(
       system.groups, [](const auto& g) { return g.replication_measures.has_value(); });
   if (objective.kind == ObjectiveKind::rpo_writes && objective.target > 0 && replicated_groups > 1)
-    return false;
-  // Rare-event sampling ends at the horizon; plain runs follow an outage until the RTO is past.
-  if (objective.kind == ObjectiveKind::rto && objective.target > 0.01 * campaign.horizon_s)
     return false;
   // In steady state, rare-event sampling counts downtime past the horizon, outside the run.
   return objective.kind != ObjectiveKind::availability || !campaign.steady_state ||
@@ -241,7 +255,7 @@ Estimates estimate_from_branches(const System& system, const Campaign& campaign,
 
 void refine_objective_probability(const System& system, const Campaign& campaign,
                                   const CampaignOutcome& outcome, ObjectiveEstimate& objective) {
-  if (!can_estimate_objective_from_branches(system, campaign, objective)) return;
+  if (!can_estimate_objective_from_branches(system, campaign, outcome, objective)) return;
   const auto kind = static_cast<std::uint32_t>(objective.kind);
   const KeyedSums& keyed_sums = outcome.rare_event_summary->services.front().extra_measure_sums;
   const Estimate plain = complement_of(objective.met_probability);

@@ -22,6 +22,14 @@ void add_outage_totals(const DowntimeAndLossLedger& ledger, std::size_t service,
   sums.runs_with_downtime += total_downtime_s > 0 ? 1 : 0;
   sums.runs_with_outage += totals.outage_count > 0 ? 1 : 0;
   add_if_positive(sums.outage_counts, totals.outage_count, totals.outage_count);
+  const auto add_outages = [&](const char* key, double length_s) {
+    BivariateRunSums& of_key = sums.extra_measure_sums[key][0];
+    if (length_s + totals.outage_count > 0) of_key.add(length_s, totals.outage_count);
+  };
+  add_outages(kOutageLengths, totals.full_downtime_s + totals.later_downtime_s);
+  if (ledger.system.services[service].counts_partial_outages)
+    add_outages(kFullOutages, totals.full_downtime_s);
+  totals.by_year.add_to(sums.extra_measure_sums);
   add_if_positive(sums.extra_measure_sums[kFirstOutagesKey][0], totals.first_outage_count);
   if (totals.unforeseen_cut_set_downtime_s > 0) {
     sums.extra_measure_sums[kUnforeseenCutSetDowntimeKey][0].add(
@@ -110,13 +118,6 @@ std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
   }
   std::ranges::reverse(classes);
   return classes;
-}
-
-BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
-                              std::uint32_t sub_key) {
-  const auto entry = keyed_sums.find(std::string(key));
-  return entry != keyed_sums.end() && entry->second.contains(sub_key) ? entry->second.at(sub_key)
-                                                                      : BivariateRunSums{};
 }
 
 BranchSummarizer::BranchSummarizer(DowntimeAndLossLedger& ledger, const EqualParts& equal_parts)

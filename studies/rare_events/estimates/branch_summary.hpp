@@ -60,10 +60,6 @@ struct ImpactSizeClass {
 std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
                                                  std::size_t impact_index, CountedBy counted_by);
 
-/// Returns `keyed_sums[key][sub_key]`, or zeros if there is no such entry.
-BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
-                              std::uint32_t sub_key = 0);
-
 /// Turns the totals of each run and its branches into one sample of a `RunsSummary`.
 class BranchSummarizer {
  public:

@@ -5,6 +5,7 @@
 
 #include "studies/estimate/cost_estimates.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/branch_estimates.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/cross_check.hpp"
@@ -54,10 +55,10 @@ void copy_related_estimates(const RelatedMetrics& related, const Estimates& from
   }
 }
 
-/// Derives the mean duration of outages from their number and the downtime, so the three agree.
-void derive_outage_duration(ServiceEstimates& service) {
+/// Derives the mean duration of outages from their number and total length, so the three agree.
+void derive_outage_duration(double length_per_downtime, ServiceEstimates& service) {
   const Estimate& count = service.outages_per_year;
-  const Estimate& down_s = service.downtime_per_year_s;
+  const Estimate down_s = scaled(full_outage_time_s(service), length_per_downtime);
   // For independent estimates, the variances of the logarithms add up.
   const auto combine_factors = [](double a, double b) {
     return std::exp(std::hypot(std::log(a), std::log(b)));
@@ -66,6 +67,27 @@ void derive_outage_duration(ServiceEstimates& service) {
   service.outage_duration_s = {
       duration_s, duration_s / combine_factors(down_s.value / down_s.low, count.high / count.value),
       duration_s * combine_factors(down_s.high / down_s.value, count.value / count.low)};
+}
+
+/// Frequent partial outages decide which estimator gives the downtime. Rare full ones may need the
+/// other.
+void choose_full_outages(const ServiceEstimates& plain, const ServiceEstimates& rare,
+                         ServiceEstimates& service) {
+  if (!(partial_share_of(service) > 0.01)) return;
+  const Estimate& of_plain = *plain.full_outage_per_year_s;
+  const Estimate& of_rare = *rare.full_outage_per_year_s;
+  const bool is_rare_better =
+      of_rare.low > of_plain.high || relative_half_width(of_rare) < relative_half_width(of_plain);
+  const ServiceEstimates& from = is_rare_better ? rare : plain;
+  service.full_outage_per_year_s = map_increasing(*from.full_outage_per_year_s, [&](double x) {
+    return std::min(x, service.downtime_per_year_s.high);
+  });
+  service.outages_per_year = from.outages_per_year;
+  service.outage_duration_s = from.outage_duration_s;
+  service.outage_duration_quantiles_s = from.outage_duration_quantiles_s;
+  service.time_between_outages_s = from.time_between_outages_s;
+  service.no_outage_probability = from.no_outage_probability;
+  service.outage_probability = from.outage_probability;
 }
 
 /// Uses the outage count of the plain runs, which are more numerous, if its relative error is below
@@ -77,9 +99,14 @@ void prefer_plain_outage_count(const ServiceEstimates& plain, double max_error_r
   if (!(relative_half_width(count) <
         max_error_ratio * std::min(1.0, relative_half_width(service.outages_per_year))))
     return;
+  if (!service.outage_duration_s) return;
+  // Above 1 if outages outlast the horizon.
+  const double length_per_downtime = service.outage_duration_s->value *
+                                     service.outages_per_year.value /
+                                     full_outage_time_s(service).value;
   service.outages_per_year = count;
   service.time_between_outages_s = plain.time_between_outages_s;
-  derive_outage_duration(service);
+  derive_outage_duration(length_per_downtime, service);
 }
 
 /// Warns if a plain estimate is imprecise and undersampled events are a large share of its value.
@@ -173,6 +200,11 @@ void replace_downtime(const Estimate& unavailability, ServiceEstimates& service)
   const double ratio = unavailability.value / service.unavailability.value;
   set_unavailability(unavailability, service);
   if (auto& priced = service.priced_downtime_per_year_s) priced = scaled(*priced, ratio);
+  if (auto& full = service.full_outage_per_year_s) full = scaled(*full, ratio);
+  for (YearEstimates& year : service.years) {
+    year.downtime_s = scaled(year.downtime_s, ratio);
+    year.unavailability_for_slo = scaled(year.unavailability_for_slo, ratio);
+  }
   if (auto& duration = service.outage_duration_s) duration = scaled(*duration, ratio);
   for (MeasureEstimate& extra : service.extra_measures) {
     if (extra.measure != &kAvailabilityInServiceHours) continue;
@@ -323,6 +355,9 @@ void combine_estimators(const System& system, const Campaign& campaign,
   const Estimates chosen = combined;
   for (const RelatedMetrics* related : agreeing)
     prefer_spliced_estimates(outcome, campaign.confidence, *related, separate, chosen, combined);
+  for (std::size_t s = 0; s < combined.services.size(); ++s)
+    choose_full_outages(separate.plain.services[s], separate.from_rare_events.services[s],
+                        combined.services[s]);
   combined.has_missed_impacts = true;
   for (const RelatedMetrics& related : all) {
     for (const DowntimeOrLossMetric& metric : related) {
@@ -454,6 +489,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const Campaig
                                                 metric, estimates);
     }
   }
+  for (ServiceEstimates& service : estimates.services) set_worst_year(campaign.confidence, service);
   if (estimates.costs && is_changed)
     update_downtime_and_loss_costs(system, estimates, *estimates.costs);
   for (ObjectiveEstimate& objective : estimates.objectives) {

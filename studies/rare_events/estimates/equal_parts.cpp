@@ -95,10 +95,12 @@ void EqualParts::average_service(std::size_t service, DowntimeAndLossLedger& led
   const Swap& swap = swaps_by_service_.at(service);
   const Totals from = std::exchange(ledger.service_totals[service], {});
   Totals& to = ledger.service_totals[first];
-  for (const auto total : {&Totals::outage_count, &Totals::first_outage_count,
-                           &Totals::service_hours_downtime_s, &Totals::priced_downtime_s,
-                           &Totals::unforeseen_cut_set_downtime_s, &Totals::degraded_time_s})
+  for (const auto total :
+       {&Totals::outage_count, &Totals::first_outage_count, &Totals::service_hours_downtime_s,
+        &Totals::priced_downtime_s, &Totals::unforeseen_cut_set_downtime_s,
+        &Totals::degraded_time_s, &Totals::full_downtime_s, &Totals::later_downtime_s})
     to.*total += share * from.*total;
+  to.by_year.add(from.by_year, share);
   for (const auto by_cause : {&Totals::downtime_by_cause, &Totals::failed_requests_by_cause}) {
     for (const auto& [event, amount] : ledger.cause_finder.split_by_root_fault(from.*by_cause))
       (to.*by_cause)[swap(event)] += share * amount;

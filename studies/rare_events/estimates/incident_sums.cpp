@@ -36,7 +36,7 @@ void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums&
     return &sums[fmt::format("{}{}", prefix, fmt::join(*key, " "))];
   };
   struct RunTotals {
-    std::array<double, static_cast<std::size_t>(guests_down) + 1> by_quantity{};
+    std::array<double, static_cast<std::size_t>(partial_outage_length) + 1> by_quantity{};
     WeightedHistogram* outages = nullptr;
     WeightedHistogram* losses = nullptr;
   };
@@ -45,7 +45,7 @@ void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums&
   double of_all_replicas = 0.0;
   for (const auto& [incident, quantity, value, weight, is_censored] : records) {
     RunTotals& run = by_incident[incident];
-    const bool is_outage = quantity == outage_length;
+    const bool is_outage = quantity == outage_length || quantity == partial_outage_length;
     const bool is_sample = is_outage || quantity == recovery_point;
     run.by_quantity[static_cast<std::size_t>(quantity)] += is_sample ? weight : weight * value;
     if (quantity == permanent_losses) permanent += weight * value;

@@ -8,6 +8,7 @@
 
 #include "engine/base/check.hpp"
 #include "studies/estimate/cpu_time.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/sampling/forcing.hpp"
 
@@ -95,6 +96,7 @@ class RareEventBlockWorker final : public BlockWorker {
                 }),
         excursion_budget_(branch_plan_->excursion_budget) {
     trunks_.emplace_back(ledger_, *branch_plan_, simulator_options());
+    ledger_.years = years_of(campaign);
     ledger_.usual_states = branch_plan_->usual_states.get();
     ledger_.share_failure_set = [this](std::uint32_t a, std::uint32_t b) {
       return branch_plan_->failure_sets.share_set(a, b);
@@ -198,7 +200,7 @@ class RareEventBlockWorker final : public BlockWorker {
         campaign_.steady_state ? StartCondition::equilibrium : StartCondition::all_components_new,
         campaign_.simd_width, std::min(campaign_.horizon_s, 1e12)};
   }
-  double trunk_end_s() const { return warm_up_.length_s + campaign_.horizon_s; }
+  double trunk_end_s() const { return start_s_ + campaign_.horizon_s; }
 
   double branch_end_s() const {
     if (!campaign_.steady_state) return trunk_end_s();
@@ -227,21 +229,22 @@ class RareEventBlockWorker final : public BlockWorker {
     cancelled_ = &cancelled;
     const std::uint64_t cpu_before_ns = total_cpu_ns();
     ++run_count_;
+    start_s_ = warm_up_.length_of_run_s(campaign_.seed, run_number);
     Trunk& trunk = trunks_.front();
     trunk.simulator.set_draw_hook(nullptr);
     trunk.simulator.begin_run(run_number);
     trunk.attribution.begin_trunk(trunk.simulator, simulator_options().start_condition);
     trunk.simulator.set_draw_hook(&trunk.attribution.episodes());
-    while (trunk.step(warm_up_.length_s)) {
+    while (trunk.step(start_s_)) {
       if (is_cancelled()) return false;
     }
-    trunk.simulator.advance(warm_up_.length_s);
+    trunk.simulator.advance(start_s_);
     trunk.seed = hash_mix(hash_mix(run_number), campaign_.seed);
-    trunk.attribution.start_counting_impact(warm_up_.length_s, trunk_end_s());
+    trunk.attribution.start_counting_impact(start_s_, trunk_end_s());
     simulate_period(trunk);
     CHECK(depth_ == 0 && trunk.weight == 1.0 && trunk.simulator.current_state().branch_id == 0,
           "a branch has changed the trunk of run {}", run_number);
-    trunk.attribution.end_run(trunk_end_s());
+    trunk.attribution.end_run(trunk_end_s(), trunk.simulator);
     excursion_budget_.add_run(ledger_.impact_totals, ns_to_us(total_cpu_ns() - cpu_before_ns));
     return !is_cancelled();
   }
@@ -327,8 +330,9 @@ class RareEventBlockWorker final : public BlockWorker {
     } else {
       ++excursion_period_count_;
       simulate_period(trunk);
-      if (!trunk.is_over()) trunk.attribution.end_run(trunk.now_s());
-      end_excursion_period(trunk);
+      const double end_s = trunk.now_s();
+      if (!trunk.is_over()) trunk.attribution.end_run(end_s, trunk.simulator);
+      end_excursion_period(trunk, end_s);
     }
     summarizer_.add_excursion(kAllExcursionsKey, trunk.impacts, 1.0, 0.0);
     const std::uint64_t cpu_ns = total_cpu_ns() - cpu_before_ns;
@@ -345,7 +349,7 @@ class RareEventBlockWorker final : public BlockWorker {
       ++excursion_period_count_;
       trunk.seed = hash_mix(trunk.seed);
       simulate_period(trunk);
-      end_excursion_period(trunk);
+      end_excursion_period(trunk, trunk.now_s());
       abandon_if_too_slow();
       if (trunk.is_over()) return;
       trunk.attribution.begin_period(trunk.now_s(), trunk.now_s() + campaign_.horizon_s);
@@ -367,8 +371,8 @@ class RareEventBlockWorker final : public BlockWorker {
     }
   }
 
-  void end_excursion_period(Trunk& trunk) {
-    trunk.attribution.set_weight(trunk.now_s(), 0.0);
+  void end_excursion_period(Trunk& trunk, double end_s) {
+    trunk.attribution.set_weight(end_s, 0.0);
     record_impacts(trunk.attribution.own_impacts());
   }
 
@@ -506,6 +510,7 @@ class RareEventBlockWorker final : public BlockWorker {
   const Model& model_;
   const Campaign& campaign_;
   WarmUp warm_up_;
+  double start_s_ = 0.0;  ///< the end of the warm-up of the current run
   std::shared_ptr<const BranchPlan> branch_plan_;
   std::uint64_t cpu_per_event_ns_;
   std::uint64_t run_setup_cpu_ns_;

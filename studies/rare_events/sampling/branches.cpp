@@ -61,7 +61,8 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
   plan.failure_sets.update_importance();
   const MeasuredDrawRates draw_rates =
       measure_draw_rates(system, plan.sources, campaign, cancelled);
-  const double events = draw_rates.events_per_run * (1.0 + warm_up.length_s / campaign.horizon_s);
+  const double events =
+      draw_rates.events_per_run * (1.0 + warm_up.mean_length_s() / campaign.horizon_s);
   const double trunk_us = run_setup_cpu_us(*system.model) + events * cpu_per_event_us(system);
   const double block_us = campaign.has_brief_rare_event_sampling ? kTrunkCpuBudgetPerBriefBlock_us
                                                                  : kTrunkCpuBudgetPerBlock_us;

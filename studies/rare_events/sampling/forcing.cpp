@@ -129,7 +129,8 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
       branch_simulator_.advance(forcing_window_end_s_);
       rescan_sets_and_force_failure(0.0);
     } else {
-      attribution_.end_run(branch_end_s_);
+      attribution_.end_run(branch_end_s_, branch_simulator_);
+      branch_simulator_.set_draw_hook(&biased_draws_);
       break;
     }
   }

@@ -220,6 +220,38 @@ Chart make_outage_duration_chart(const RunReportData& report, Language language,
   return chart;
 }
 
+Chart make_years_chart(const RunReportData& report, Language language, std::size_t service) {
+  const Localiser i18n(language);
+  const ServiceEstimates& s = report.estimates.services[service];
+  Chart chart;
+  chart.file_stem = "years";
+  chart.title = i18n("Downtime in each year");
+  if (s.years.empty() || s.no_downtime_seen) return chart;
+  chart.subtitle = i18n("mean; highest in year {}", worst_year_of(s) + 1);
+  chart.x = {i18n("year"), DisplayUnit::number};
+  chart.y = downtime_axis(i18n, {});
+  chart.y.min = 0.0;
+  std::optional<double> allowed_s;
+  // An SLO for service hours sets no limit on the downtime in all hours.
+  if (const auto slo = report.objectives_of(service).availability;
+      slo && !report.campaign.measure_options.objectives.service_hours) {
+    allowed_s = error_budget_of(*slo, kYear_s);
+    if (*allowed_s < 2.0 * s.downtime_in_worst_year_s->value)
+      chart.reference_lines.push_back(objective_line(i18n, *allowed_s, false));
+  }
+  BarSeries& bars =
+      chart.bar_series.emplace_back(BarSeries{i18n("estimate"), SeriesColor::neutral, false, {}});
+  for (const YearEstimates& year : s.years) {
+    const auto x = static_cast<double>(bars.bars.size());
+    const Estimate& down_s = year.downtime_s;
+    chart.x.categories.push_back(format_integer(bars.bars.size() + 1));
+    bars.bars.push_back({x - 0.36, x + 0.36, down_s.value, down_s.low, down_s.high});
+    if (allowed_s)
+      bars.bars.back().color = down_s.value > *allowed_s ? SeriesColor::bad : SeriesColor::good;
+  }
+  return chart;
+}
+
 Chart make_breakdown_chart(const RunReportData& report, Language language, std::size_t service,
                            Breakdown kind) {
   const Localiser i18n(language);
@@ -244,7 +276,7 @@ Chart make_breakdown_chart(const RunReportData& report, Language language, std::
         capitalise_unless_element_name(cause.label, report.topology, language));
     bars.bars.push_back({y - 0.36, y + 0.36, share.value, share.low, std::min(1.0, share.high),
                          color_for_heat_level(heat_level_of_share(share.value)),
-                         i18n.rounded_percent(share.value)});
+                         downtime_and_share_text(i18n, cause)});
   }
   return chart;
 }
@@ -299,6 +331,8 @@ std::vector<Chart> make_result_charts(const Topology& topology, const CampaignRe
   std::vector<Chart> charts{
       breakdown_chart(Breakdown::causes), make_downtime_histogram_chart(report, language, service),
       breakdown_chart(Breakdown::trigger), make_outage_duration_chart(report, language, service)};
+  if (!s.years.empty())
+    charts.insert(charts.begin() + 1, make_years_chart(report, language, service));
   if (s.downtime_by_category.size() > 1) charts.push_back(breakdown_chart(Breakdown::category));
   if (!s.downtime_by_crew_phase.empty())
     charts.push_back(breakdown_chart(Breakdown::incident_phase));

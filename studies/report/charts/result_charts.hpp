@@ -22,6 +22,8 @@ Chart make_downtime_histogram_chart(const RunReportData& report, Language langua
 std::string downtime_histogram_title(const RunReportData& report, Language language);
 Chart make_outage_duration_chart(const RunReportData& report, Language language,
                                  std::size_t service);
+/// The chart is empty unless the years of a run differ.
+Chart make_years_chart(const RunReportData& report, Language language, std::size_t service);
 Chart make_breakdown_chart(const RunReportData& report, Language language, std::size_t service,
                            Breakdown kind);
 /// Charts the sizes of write losses, one line per group. The chart is empty if no write was lost.

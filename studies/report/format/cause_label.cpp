@@ -32,6 +32,8 @@ CauseLabel label_of_cause(const Cause& cause, const TranslateTerm& translate) {
       return {cause.subject, ": " + translate(random_draw_label(cause.detail))};
     case Cause::Kind::misplaced_role:
       return {"active member unreachable, with no failover"};
+    case Cause::Kind::partial_outage:
+      return {translate("partial outage")};
     case Cause::Kind::other_cut_sets:
       return {"other combinations of failures"};
     case Cause::Kind::failover:
@@ -54,6 +56,8 @@ CauseLabel label_of_cause(const Cause& cause, const TranslateTerm& translate) {
 }  // namespace
 
 std::string format_outage_cause(const std::vector<Cause>& causes, const TranslateTerm& translate) {
+  if (causes.size() == 2 && causes.back().kind == Cause::Kind::partial_outage)
+    return format_outage_cause({causes.front()}, translate) + ": " + translate("partial outage");
   std::vector<CauseLabel> labels;
   labels.reserve(causes.size());
   for (const Cause& cause : causes) labels.push_back(label_of_cause(cause, translate));

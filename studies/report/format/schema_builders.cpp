@@ -57,6 +57,7 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
     {"downtime_carried_by_runs",
      "Effective number of runs behind the downtime estimate. If it is small, rare long outages may "
      "have been missed"},
+    {"downtime_per_year_s", "Mean downtime per year"},
     {"downtime_share", "Share of the downtime"},
     {"during_work", "Single points of failure during each maintenance activity"},
     {"estimates", "The estimates, one row per measure"},
@@ -178,8 +179,9 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
      "Temporary outages: components whose failure takes the service down until it recovers without "
      "a repair, for example by failover"},
     {"data_groups", "Groups that store the service's data; its losses are the sum of theirs"},
-    {"met_probability_counting_requests",
-     "Probability of meeting the SLO both by uptime and by the share of successful requests"},
+    {"first_missed_year", "The first year, from 1, that is beyond the limit"},
+    {"downtime_by_year_s", "Mean downtime in each year of a run, if the years differ"},
+    {"worst_year", "The year, from 1, with the highest mean downtime"},
     {"met_in_lifetimes", "Probability of no violation during the lifetime of the equipment"},
     {"required_share", "Lowest share of the runs, years or windows in which it must be met"},
     {"solved_as_one", "Whether the topology was solved as a single Markov chain"},

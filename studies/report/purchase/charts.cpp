@@ -211,12 +211,12 @@ PageBlock share_bars_chart(const Localiser& i18n, const std::string& title, cons
   if (shares.empty()) return {};
   std::string shapes;
   double y = 0.0;
-  for (const auto& [label, share] : shares) {
-    const double width = 240 * share.value;
-    shapes += chart_label_svg({0, y + 10}, chart_text_within(label, kChartWidth)) +
+  for (const LabelledDowntimeCause& cause : shares) {
+    const double width = 200 * cause.share.value;
+    shapes += chart_label_svg({0, y + 10}, chart_text_within(cause.label, kChartWidth)) +
               svg_rect({0, y + 14, width, 8}, svg_fill_attribute(kOtherColour)) +
-              chart_label_svg({width + 4, y + 22}, escape_html(i18n.rounded_percent(share.value)),
-                              "start", "bold");
+              chart_label_svg({width + 4, y + 22},
+                              escape_html(downtime_and_share_text(i18n, cause)), "start", "bold");
     y += 27;
   }
   return chart_block(title, note, y, shapes);
@@ -337,6 +337,10 @@ PageBlock downtime_by_cause_chart(const PurchaseReportFormatter& p) {
   std::vector<std::string> notes;
   if (!p.is_single_design()) notes.push_back(p.as_sentence_start(p.design_name(*p.best_design())));
   if (p.counts_service_hours()) notes.push_back(p.i18n("Counting all hours"));
+  const Assessment& estimates = p.best_design()->assessment.estimates;
+  if (!causes.empty())
+    add_downtimes(p.i18n, estimates.services[reported_service_index(p.purchase, estimates)],
+                  causes);
   return share_bars_chart(p.i18n, p.i18n("Downtime by cause"), join(notes, ". "), causes);
 }
 

@@ -395,10 +395,7 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
                                       : design.year_forecasts.front().downtime_probabilities;
     if (p.purchase.varies_by_year) {
       add_over_budget_year_sentence(p, design, conclusion.sentences);
-    } else if (probabilities && !design.compiled->topology->objectives.window_s &&
-               std::ranges::none_of(design.assessment.estimates.objectives, [](const auto& o) {
-                 return o.met_probability_with_requests.has_value();
-               })) {
+    } else if (probabilities && !design.compiled->topology->objectives.window_s) {
       conclusion.sentences.push_back(
           i18n("{} of 100 years exceed that limit.",
                capitalise(p.cases_in_100_text(probabilities->over_budget, "years"))));
@@ -463,8 +460,6 @@ std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatte
     if (!rule.is_met)
       names.push_back(escape_html(fmt::format("{} ({})", p.i18n(rule.name), p.i18n(rule.finding))));
   }
-  if (names.empty() && design.assessment.missed_objective == "request_availability")
-    names.push_back(p.i18n("availability, counting failed requests"));
   return names;
 }
 

@@ -43,8 +43,8 @@ double outage_cost(const PurchaseReportFormatter& p, const ServiceEstimates& s, 
   if (!prices.has_prices()) return 0.0;
   const std::size_t service = reported_service_index(p.purchase, best.assessment.estimates);
   double yearly_cost = prices.downtime_cost_per_s[service] * priced_downtime_s(s).value;
-  // Requests that fail while the service is up are not part of the cost of an outage.
-  if (s.failed_requests_per_year && !fails_requests_while_up(s))
+  // Requests that fail without downtime are not part of the cost of an outage.
+  if (s.failed_requests_per_year && (s.full_outage_per_year_s || !fails_requests_while_up(s)))
     yearly_cost += prices.failed_request_cost[service] * s.failed_requests_per_year->value;
   return yearly_cost * length_s / s.downtime_per_year_s.value;
 }

@@ -93,9 +93,7 @@ std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessme
 }
 
 std::string overload_text(const OverloadCause& cause) {
-  if (cause.failures_to_overload == 1) return "overloaded when one component is down";
-  if (cause.failures_to_overload > 1)
-    return fmt::format("overloaded when {} components are down", cause.failures_to_overload);
+  if (cause.needs_failure) return "overloaded after a failure";
   if (!cause.bottleneck) return "too little capacity for its load";
   return "too little capacity: " + cause.bottleneck->describe();
 }
@@ -114,11 +112,6 @@ std::string missed_objective_text(const DesignAssessment& d) {
   if (const RuleVerdict* const broken = first_broken_rule(d.estimates.rules))
     return "misses " + broken->name.english();
   const std::string objective = objective_display_name(d.missed_objective);
-  if (d.missed_objective == "request_availability" &&
-      std::ranges::count(d.objectives, d.missed_objective, &ObjectiveResult::measure) == 0) {
-    return "misses availability: failed requests count against it unless the service sets "
-           "serves_at_least";
-  }
   for (const ObjectiveResult& o : d.objectives) {
     if (o.measure != d.missed_objective) continue;
     for (const ObjectiveEstimate& missed : d.estimates.objectives) {
@@ -145,7 +138,7 @@ std::string missed_objective_text(const DesignAssessment& d) {
 /// Describes overload that is not downtime because `serves_at_least` allows it; "" if negligible.
 std::string allowed_overload_text(const DesignAssessment& d) {
   for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.parent_service_index || !s.saturated_per_year_s) continue;
+    if (s.parent_service_index || !s.saturated_per_year_s || s.full_outage_per_year_s) continue;
     if (s.saturated_per_year_s->value <= 2.0 * s.downtime_per_year_s.value) continue;
     return fmt::format("overloaded for {} a year", format_duration(s.saturated_per_year_s->value));
   }

@@ -3,7 +3,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -88,16 +87,6 @@ std::string overload_start_month_text(const PurchaseReportFormatter& p) {
   return {};
 }
 
-/// True if the downtime already includes the degraded time. A plan counts overload as downtime
-/// unless `serves_at_least` is set; degraded time over twice the downtime has some other cause.
-bool downtime_includes_degraded_time(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
-  const auto& services = p.best_design()->compiled->topology->services;
-  const auto service = std::ranges::find(services, s.name, &TopologyService::name);
-  return p.purchase.plan_run_count > 0 && service != services.end() &&
-         !service->spec.serves_at_least.is_explicit() && s.degraded_per_year_s &&
-         s.degraded_per_year_s->low <= 2 * s.downtime_per_year_s.high;
-}
-
 }  // namespace
 
 std::vector<LabelledDowntimeCause> best_design_downtime_causes(const PurchaseReportFormatter& p) {
@@ -168,7 +157,7 @@ ReportSection improvements_section(const PurchaseReportFormatter& p, Detail deta
                                 ? 0.0
                                 : p.purchase.downtime_cost_per_h.value_or(0.0) / 3600.0;
   // Outages rarely overlap, so removing one cause leaves the downtime of the others unchanged.
-  for (const auto& [label, share] : first_n(causes, detail == Detail::full ? 2 : 1)) {
+  for (const auto& [label, share, time_text] : first_n(causes, detail == Detail::full ? 2 : 1)) {
     if (share.value < 0.1) break;
     const Estimate remaining_s{(1 - share.value) * downtime_s.value,
                                (1 - share.high) * downtime_s.low,
@@ -201,7 +190,7 @@ ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
       !maintenance_note.empty())
     sentences.push_back(escape_html(maintenance_note) + ".");
   if (failed_requests_exceed_downtime(s) && s.degraded_per_year_s &&
-      s.degraded_per_year_s->value > 0 && !downtime_includes_degraded_time(p, s)) {
+      s.degraded_per_year_s->value > 0 && !s.full_outage_per_year_s) {
     sentences.push_back(
         p.i18n("Some requests also fail for {} a year, which does not count as downtime.",
                p.rounded_duration_text(*s.degraded_per_year_s)));

@@ -215,8 +215,7 @@ std::string review_output_schema() {
   const Json estimate = object_schema_of(schema_properties_of_row(to_row(Estimate{})));
   const Json entry = object_schema_of(
       {{"name", with_description(kStringType, "Name of the entry: a service of the topology")},
-       {"failed_per_year_s",
-        with_description(estimate, "Share of failed requests times a year, in seconds")}},
+       {"failed_per_year_s", with_description(estimate, "Downtime per year, in seconds")}},
       {{"failed_with_changes_per_year_s",
         with_description(estimate, "The same with all advised changes together")}});
   const Json required = {

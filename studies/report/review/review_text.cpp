@@ -131,7 +131,7 @@ class ReviewWriter {
     std::string text;
     for (const ReviewedEntry& entry : first_n(review_.entries, kMaxEntriesInSentence)) {
       const std::string failed = minutes(entry.failed_s.value);
-      text += text.empty() ? i18n_("{} fails requests for {} a year", entry.name, failed)
+      text += text.empty() ? i18n_("{} is down for {} a year", entry.name, failed)
                            : i18n_(", {} for {}", entry.name, failed);
     }
     if (review_.entries.size() > kMaxEntriesInSentence) {
@@ -285,8 +285,8 @@ class ReviewWriter {
               i18n_(change.finding), i18n_(change.title), writes(reviewed.lost_writes_after),
               writes(reviewed.lost_writes_before));
     text += writes_interval(" ({}: {} to {} fewer)", reviewed.saved_writes);
-    text += saved_s.high < 0 ? i18n_(", and requests fail for {} more", minutes(-saved_s.value))
-                             : i18n_(", and no more requests fail measurably");
+    text += saved_s.high < 0 ? i18n_(", and {} more downtime", minutes(-saved_s.value))
+                             : i18n_(", and no measurable rise in downtime");
     text += imported_.topology_folder
                 ? i18n_(". Price: {}", i18n_(change.price))
                 : i18n_(". Write {}. Rests on {}", i18n_(change.edit), basis(change));
@@ -387,10 +387,10 @@ class ReviewWriter {
     const bool has_several_savings = changes_with(ChangeVerdict::advised).size() > 1;
     return i18n_(
         imported_.topology_folder
-            ? "Minutes are the share of failed requests times a year ({}: {}; simulation error "
+            ? "A partial outage counts by its share of the requests ({}: {}; simulation error "
               "only).{} "
               "The file is taken as written; `nines run` shows what it leaves out"
-            : "Minutes are the share of failed requests times a year ({}: {}; simulation error "
+            : "A partial outage counts by its share of the requests ({}: {}; simulation error "
               "only).{} "
               "Failure rates are nines' defaults{}, not measured on your system",
         interval_label(), intervals,

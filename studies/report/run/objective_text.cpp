@@ -48,8 +48,7 @@ std::string objective_frequency_text(const ObjectiveEstimate& o, const char* per
   const std::string share =
       missed.value > 0 ? style.estimate_text(missed, share_as_percent_digits, "%")
                        : fmt::format("less than {} %", share_as_percent_digits(missed.high));
-  return fmt::format("violated in {} of {}s{}", share, period,
-                     o.met_probability_with_requests ? ", counting only downtime" : "");
+  return fmt::format("violated in {} of {}s", share, period);
 }
 
 std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBudget& budget,
@@ -57,8 +56,7 @@ std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBud
   const std::string allowance = budget.allowed_downtime_s
                                     ? format_duration(*budget.allowed_downtime_s) + " of downtime"
                                     : share_as_percent_digits(1.0 - o.target) + " % of requests";
-  const Estimate breach =
-      map_decreasing(o.effective_met_probability(), [](double met) { return 1.0 - met; });
+  const Estimate breach = map_decreasing(o.met_probability, [](double met) { return 1.0 - met; });
   const std::string breach_text =
       breach.value > 0 ? style.estimate_text(breach, share_as_percent_digits, "%")
       : breach.high > 0
@@ -75,7 +73,9 @@ std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBud
 
 std::string objective_details_text(const RunReportData& report, const ObjectiveEstimate& o,
                                    const AnsiStyle& style) {
-  const char* const period = o.window_s ? "window" : "run";
+  const char* const period = o.window_s                                              ? "window"
+                             : o.years_per_run == 1.0 && !report.has_one_year_runs() ? "year"
+                                                                                     : "run";
   const std::string text = verdict_text(Localiser(Language::english), report.estimates, o);
   const Verdict verdict = verdict_of(o);
   std::string out = labelled_line(objective_kind_label(o), objective_requirement_text(o));
@@ -84,11 +84,8 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
     out += labelled_line("", verdict == Verdict::met      ? style.good(row)
                              : verdict == Verdict::missed ? style.bad(row)
                                                           : style.warning(row));
-  if (judge(o) == VerdictReason::failed_requests)
-    out += labelled_line("", "failed requests count unless the service sets serves_at_least");
   if (o.kind == ObjectiveKind::durability || o.has_assumed_outage_length) return out;
-  if (!o.error_budget || o.met_probability_with_requests)
-    out += labelled_line("", objective_frequency_text(o, period, style));
+  if (!o.error_budget) out += labelled_line("", objective_frequency_text(o, period, style));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
   return out;
 }

@@ -9,7 +9,6 @@
 
 #include "engine/base/json.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/report/summary/fill_output.hpp"
@@ -28,10 +27,14 @@ const char* stop_reason_name(StopReason reason) {
 
 /// Lists `shares`, each with `identify(share)` under `key`.
 template <class Share, class Identify>
-Json cause_shares_json(const std::vector<Share>& shares, const char* key, Identify identify) {
+Json cause_shares_json(const ServiceEstimates& s, const std::vector<Share>& shares, const char* key,
+                       Identify identify) {
   Json list = Json::array();
-  for (const Share& share : shares)
-    list.push_back({{key, identify(share)}, {"downtime_share", estimate_json(share.share)}});
+  for (const Share& share : shares) {
+    list.push_back({{key, identify(share)},
+                    {"downtime_share", estimate_json(share.share)},
+                    {"downtime_per_year_s", share.share.value * s.downtime_per_year_s.value}});
+  }
   return list;
 }
 
@@ -116,22 +119,25 @@ Json service_json(const Estimates& estimates, std::size_t service) {
   }
   add_extra_measures(json, s.extra_measures);
   if (!runs_to_horizon) return json;
-  json["blame"] = cause_shares_json(s.downtime_by_cause, "cause",
+  json["blame"] = cause_shares_json(s, s.downtime_by_cause, "cause",
                                     [](const CauseShare& b) { return key_of(b.causes.front()); });
   json["downtime_by_origin"] = cause_shares_json(
-      s.downtime_by_category, "origin", [](const CategoryShare& b) { return b.category.name; });
+      s, s.downtime_by_category, "origin", [](const CategoryShare& b) { return b.category.name; });
   if (!s.downtime_by_crew_phase.empty()) {
     json["downtime_by_work"] =
-        cause_shares_json(s.downtime_by_crew_phase, "work",
+        cause_shares_json(s, s.downtime_by_crew_phase, "work",
                           [](const IncidentPhaseShare& b) { return phase_name(b.phase); });
   }
-  json["blame_by_set"] = cause_shares_json(s.downtime_by_cut_set, "set",
+  json["blame_by_set"] = cause_shares_json(s, s.downtime_by_cut_set, "set",
                                            [](const CauseShare& b) { return keys_of(b.causes); });
   if (!s.failed_requests_by_cause.empty()) json["failed_requests_by_cause"] = Json::array();
   for (const CauseShare& b : s.failed_requests_by_cause) {
     json["failed_requests_by_cause"].push_back(
         {{"cause", key_of(b.causes.front())}, {"share", estimate_json(b.share)}});
   }
+  for (const YearEstimates& year : s.years)
+    json["downtime_by_year_s"].push_back(estimate_json(year.downtime_s));
+  if (!s.years.empty()) json["worst_year"] = worst_year_of(s) + 1;
   if (s.no_downtime_seen) json["no_downtime_seen"] = true;
   if (s.rare_event_runs > 0) {
     json["runs_with_copies"] = s.rare_event_runs;
@@ -170,7 +176,7 @@ Json error_budget_json(const ObjectiveEstimate& objective) {
   if (budget.allowed_downtime_s) json["allowed_downtime_s"] = *budget.allowed_downtime_s;
   json["share_used"] = estimate_json(*objective.share_used);
   json["breach_probability"] = estimate_json(
-      map_decreasing(objective.effective_met_probability(), [](double met) { return 1.0 - met; }));
+      map_decreasing(objective.met_probability, [](double met) { return 1.0 - met; }));
   return json;
 }
 
@@ -178,10 +184,7 @@ Json objective_estimate_json(const ObjectiveEstimate& o) {
   Json objective = {{"target", o.target}, {"met_probability", estimate_json(o.met_probability)}};
   if (o.required_share > 0)
     objective["required_share"] = std::pow(o.required_share, o.years_per_run.value_or(1.0));
-  if (o.met_probability_with_requests) {
-    objective["met_probability_counting_requests"] =
-        estimate_json(*o.met_probability_with_requests);
-  }
+  if (o.first_missed_year) objective["first_missed_year"] = *o.first_missed_year;
   if (o.error_budget) objective["error_budget"] = error_budget_json(o);
   add_verdict_json(objective, judge(o));
   if (o.event_verdict && o.event_verdict->worst)
@@ -224,7 +227,7 @@ Json input_ranges_json(const RunReportData& report) {
       const auto [low, high] = range_with_input_uncertainty(s, nominal, is_of_requests);
       services[s.service][key] = {{"low", low}, {"high", high}};
     };
-    if (!failed_requests_exceed_downtime(nominal)) add_range("unavailability", false);
+    add_range("unavailability", false);
     if (failed_request_share(nominal)) add_range("failed_request_share", true);
   }
   return services;
@@ -322,7 +325,7 @@ std::string report_json(const RunReportData& report) {
   if (until_first_outage) json["until"] = "first-outage";
   if (campaign.steady_state) {
     json["steady_state"] = {{"exact_start", report.outcome.warm_up.starts_in_equilibrium},
-                            {"warm_up_s", report.outcome.warm_up.length_s},
+                            {"warm_up_s", report.outcome.warm_up.mean_length_s()},
                             {"warm_up_end_found", report.outcome.warm_up.transient_end_found}};
   }
   const bool has_sampled_inputs =

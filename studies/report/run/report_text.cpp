@@ -73,14 +73,15 @@ std::size_t max_name_width(const std::vector<Share>& shares) {
 
 template <class Share>
 void append_cause_bars(std::string& out, const std::string& heading,
-                       const std::vector<Share>& shares, std::size_t width,
+                       const std::vector<Share>& shares, double downtime_s, std::size_t width,
                        const AnsiStyle& style) {
   if (shares.empty()) return;
   out += heading;
   for (const Share& share : first_n(shares, kMaxCausesShown)) {
     const Estimate& e = share.share;
-    out += fmt::format("  {}  {} {:>3} %{}\n", pad_right(share_label(share), width),
+    out += fmt::format("  {}  {} {:>8} {:>3} %{}\n", pad_right(share_label(share), width),
                        style.warning(pad_right(share_bar_text(e.value), 24)),
+                       downtime_s > 0 ? format_duration(e.value * downtime_s) : "",
                        format_whole_percent(e.value),
                        spans_all_shares(e) ? style.too_few_samples_note()
                                            : style.interval_text(e, format_whole_percent));
@@ -98,13 +99,16 @@ std::string cause_breakdowns_text(const ServiceEstimates& s, const AnsiStyle& st
                 max_name_width(s.failed_requests_by_cause), kLabelWidth - 2});
   std::string out;
   const auto add = [&](const char* title, const char* note, const auto& shares) {
-    append_cause_bars(out, style.heading(title, note), shares, width, style);
+    append_cause_bars(out, style.heading(title, note), shares, s.downtime_per_year_s.value, width,
+                      style);
   };
   if (categories.size() > 1) add("downtime by category", "  the kind of cause", categories);
   add("downtime by incident phase", "  stage of the incident response", phases);
-  add("downtime by trigger", "  the event that started the outage", s.downtime_by_cause);
+  add("downtime by trigger", "  the event that caused it", s.downtime_by_cause);
   add("downtime by cut set", "  what kept the service down", s.downtime_by_cut_set);
-  if (fails_requests_while_up(s)) add("failed requests by cause", "", s.failed_requests_by_cause);
+  if (failed_requests_exceed_downtime(s))
+    append_cause_bars(out, style.heading("failed requests by cause", ""),
+                      s.failed_requests_by_cause, 0.0, width, style);
   return out;
 }
 
@@ -184,22 +188,6 @@ std::string downtime_percentiles_text(const RunReportData& report, const Service
                                          style.interval_text(quantile, format_duration)));
   }
   return out;
-}
-
-std::string failed_requests_warning_text(const ServiceEstimates& s, const std::string& period,
-                                         const AnsiStyle& style) {
-  if (!failed_requests_dominate(s) || !s.degraded_per_year_s) return {};
-  if (s.can_fail_requests_in_flight) {
-    const double percent = 100.0 * failed_request_share(s).value_or(Estimate{}).value;
-    return labelled_line(
-        "", style.bad(fmt::format("but {} % of requests fail, in flight or in partial outages",
-                                  format_number(percent))));
-  }
-  return labelled_line(
-      "", style.bad(
-              fmt::format("but {} % of requests fail, mostly in partial outages ({} {})",
-                          format_number(100.0 * failed_request_share(s).value_or(Estimate{}).value),
-                          format_duration(s.degraded_per_year_s->value), period)));
 }
 
 /// Sorts components by falling utilisation. An active-standby group gets one entry for its active
@@ -298,11 +286,17 @@ std::string downtime_text(const RunReportData& report, const ServiceEstimates& s
                         })));
   if (is_negligible_unavailability(s.unavailability.value))
     out += labelled_line("", style.warning(kNegligibleDowntimeNote));
-  out += failed_requests_warning_text(s, period, style);
   out += labelled_line("downtime",
                        style.estimate_text(s.downtime_per_year_s, format_duration, period));
   out += downtime_warnings_text(report, s, style);
   out += downtime_percentiles_text(report, s, style);
+  for (std::size_t year = 0; year < s.years.size(); ++year) {
+    out += labelled_line(fmt::format("in year {}", year + 1),
+                         style.estimate_text(s.years[year].downtime_s, format_duration, ""));
+  }
+  if (partial_share_of(s) > 0)
+    out += labelled_line("in full outages",
+                         style.estimate_text(*s.full_outage_per_year_s, format_duration, period));
   out += labelled_line("outages", style.estimate_text(s.outages_per_year, format_number, period));
   if (s.outage_duration_s) {
     out += labelled_line("outage duration",
@@ -362,8 +356,7 @@ std::string service_text(const RunReportData& report, const ServiceEstimates& s,
     out += downtime_text(report, s, period, style);
   }
   if (s.no_downtime_seen) {
-    out +=
-        sampling_warnings_text(s.warnings, style) + failed_requests_warning_text(s, period, style);
+    out += sampling_warnings_text(s.warnings, style);
   }
   const bool is_yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
   const auto as_text = [&](const Estimate& p) {
@@ -510,7 +503,7 @@ std::string header_text(const RunReportData& report, const AnsiStyle& style, dou
              warm_up.starts_in_equilibrium
                  ? std::string("steady state: all components start in equilibrium\n")
                  : fmt::format("steady state: each run discards a warm-up of {}{}\n",
-                               format_duration(warm_up.length_s),
+                               format_duration(warm_up.mean_length_s()),
                                warm_up.transient_end_found ? "" : ", which may be too short"));
 }
 

@@ -70,8 +70,13 @@ Json transient_outages_schema() {
 Json run_schema_definitions() {
   const Json estimate = schema_ref("estimate");
   const auto share_list = [&](const char* name_key, const Json& name_schema,
-                              const char* share_key = "downtime_share") {
+                              const char* share_key) {
     return array_schema_of(object_schema_of({{name_key, name_schema}, {share_key, estimate}}));
+  };
+  const auto cause_list = [&](const char* name_key, const Json& name_schema) {
+    return array_schema_of(object_schema_of({{name_key, name_schema},
+                                             {"downtime_share", estimate},
+                                             {"downtime_per_year_s", kNumberType}}));
   };
   const Json warnings = array_schema_of(object_schema_of(
       {{"set", kStringListSchema}, {"every_s", kNumberType}, {"share", kNumberType}},
@@ -80,11 +85,13 @@ Json run_schema_definitions() {
                   {"number_of_outages", share_list("outages", kUnsignedType, "probability")},
                   {"point_availability", share_list("at_s", kNumberType, "available")},
                   {"classes", map_schema_of(schema_ref("service"))},
-                  {"blame", share_list("cause", kStringType)},
-                  {"downtime_by_origin", share_list("origin", kStringType)},
-                  {"downtime_by_work", share_list("work", kStringType)},
+                  {"blame", cause_list("cause", kStringType)},
+                  {"downtime_by_origin", cause_list("origin", kStringType)},
+                  {"downtime_by_work", cause_list("work", kStringType)},
                   {"failed_requests_by_cause", share_list("cause", kStringType, "share")},
-                  {"blame_by_set", share_list("set", kStringListSchema)},
+                  {"blame_by_set", cause_list("set", kStringListSchema)},
+                  {"downtime_by_year_s", array_schema_of(estimate)},
+                  {"worst_year", kUnsignedType},
                   {"seldom_seen", warnings},
                   {"runs_with_copies", kUnsignedType},
                   {"unlisted_share", estimate},
@@ -106,7 +113,7 @@ Json run_schema_definitions() {
                {{"target", kNumberType}, {"met_probability", estimate}},
                with_verdict_schema(
                    {{"required_share", kNumberType},
-                    {"met_probability_counting_requests", estimate},
+                    {"first_missed_year", kUnsignedType},
                     {"error_budget", object_schema_of({{"window_s", kNumberType},
                                                        {"share_used", estimate},
                                                        {"breach_probability", estimate}},

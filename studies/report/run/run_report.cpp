@@ -7,7 +7,6 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
@@ -163,7 +162,8 @@ std::string diagram_html(const PurchaseReportFormatter& p, const RunReportData& 
 std::vector<Chart> distribution_charts(const PurchaseReportFormatter& p,
                                        const RunReportContent& content, std::size_t service) {
   const RunReportData& report = content.report;
-  std::vector<Chart> charts{make_downtime_histogram_chart(report, p.language, service),
+  std::vector<Chart> charts{make_years_chart(report, p.language, service),
+                            make_downtime_histogram_chart(report, p.language, service),
                             make_outage_duration_chart(report, p.language, service)};
   // The history may cover only the first service.
   if (service >= content.convergence.size()) service = 0;

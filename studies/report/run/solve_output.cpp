@@ -282,8 +282,10 @@ std::string format_service(const SolutionWithInputs& result, std::size_t service
           "", "this only estimates the approximation error; the true error may be larger");
     }
   }
-  out += format_per_year_row("downtime", s.unavailability, format_duration) +
-         format_per_year_row("outages", s.outages_per_s);
+  out += format_per_year_row("downtime", s.unavailability, format_duration);
+  if (s.unavailability > s.full_unavailability)
+    out += format_per_year_row("in full outages", s.full_unavailability, format_duration);
+  out += format_per_year_row("outages", s.outages_per_s);
   if (s.outages_per_s > 0) {
     out += labelled_line("", format_duration(s.mean_outage_s()) + " mean duration");
     out += labelled_line("", format_duration(s.mean_uptime_s()) + " mean time between outages");
@@ -339,11 +341,7 @@ std::string format_group(const ExactGroup& g, const AnsiStyle& style) {
 
 }  // namespace
 
-Assessment SolutionWithInputs::assessment() const {
-  const auto form =
-      uses_exponential_distributions ? DistributionForm::memoryless : DistributionForm::as_written;
-  return assess_solution(topology, topology.system(form), exact);
-}
+Assessment SolutionWithInputs::assessment() const { return assess_solution(topology, exact); }
 
 std::string format_solution_json(const SolutionWithInputs& result) {
   const ExactSolution& exact = result.exact;

@@ -14,6 +14,7 @@
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
 namespace {
@@ -216,6 +217,10 @@ std::string format_maintenance_risks(const StructuralAnalysis& s, const AnsiStyl
 
 std::string format_availability(const SpofResult& result, const StructuralAnalysis& s,
                                 const AnsiStyle& style) {
+  const std::vector<CompiledService>& services = result.topology.system().services;
+  const bool has_partial_outages = std::ranges::any_of(services, [&](const CompiledService& c) {
+    return c.name == s.service && c.counts_partial_outages;
+  });
   std::string out;
   if (!s.why_no_probabilities.empty()) {
     out += "\n  " +
@@ -226,8 +231,9 @@ std::string format_availability(const SpofResult& result, const StructuralAnalys
       out += "    " + reason + "\n";
     out += style.faint("    use `nines run` or `nines solve`, which model behaviour over time\n");
   } else if (s.is_exact() && s.unavailability_low == 0.0) {
-    out += s.spofs.empty()
-               ? "\n  no failure takes the service down\n"
+    out += s.spofs.empty() ? "\n  no failure takes the service down\n"
+           : has_partial_outages
+               ? "\n  availability not computed; use `nines run`\n"
                : "\n  availability not computed: the components above have no failure rates\n";
   } else if (s.is_exact()) {
     const double u = s.unavailability_low;
@@ -248,6 +254,8 @@ std::string format_availability(const SpofResult& result, const StructuralAnalys
     out += labelled_line(
         "", style.faint("bounds only: the model has too many states for an exact value"));
   }
+  if (has_partial_outages && s.why_no_probabilities.empty() && s.unavailability_high > 0)
+    out += labelled_line("", style.faint("of full outages; `nines run` adds the partial ones"));
   return out;
 }
 
@@ -437,7 +445,8 @@ std::string format_spof_text(const SpofResult& result, const AnsiStyle& style) {
   if (!placement_note.empty()) out += "\n" + style.warning(placement_note) + "\n";
   out += "\n" +
          style.faint(
-             "Single failures are simulated. Cut sets assume that every failover has completed.") +
+             "Single failures are simulated. Cut sets assume that every failover has completed.\n" +
+             lasting_outage_text(Localiser(Language::english)) + ".") +
          "\n";
   return out;
 }

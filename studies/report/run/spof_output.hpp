@@ -8,12 +8,13 @@
 #include "studies/estimate/single_failures.hpp"
 #include "studies/report/format/text.hpp"
 #include "topologies/assumptions/assumptions.hpp"
+#include "topologies/loading/lazily_compiled.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::report {
 
 struct SpofResult {
-  const Topology& topology;
+  const LazilyCompiledTopology& topology;
   std::size_t max_cut_order = 0;
   std::string evaluation_time;  ///< `--at` as the user wrote it; empty: the steady state
   std::map<std::string, SingleFailureEffects> single_failure_results;  ///< by service name

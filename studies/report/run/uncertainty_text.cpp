@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/report/run/text_sections.hpp"
 
 namespace nines::report {
@@ -17,12 +16,11 @@ std::string input_range_text(const RunReportData& report, const AnsiStyle& style
   for (const ServiceUncertainty& service : services) {
     const ServiceEstimates& nominal =
         *std::ranges::find(report.estimates.services, service.service, &ServiceEstimates::name);
-    const bool is_of_requests = failed_requests_exceed_downtime(nominal);
-    const auto [low, high] = range_with_input_uncertainty(service, nominal, is_of_requests);
+    const auto [low, high] = range_with_input_uncertainty(service, nominal);
     out +=
-        labelled_line("90 % range", fmt::format("{}{}{} to {} of downtime {}",
+        labelled_line("90 % range", fmt::format("{}{} to {} of downtime {}",
                                                 services.size() > 1 ? service.service + ": " : "",
-                                                is_of_requests ? "failed requests like " : "",
+
                                                 format_duration(low * period_s),
                                                 format_duration(high * period_s), basis.label()));
   }

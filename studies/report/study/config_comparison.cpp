@@ -11,7 +11,6 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/estimate/failed_requests.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"

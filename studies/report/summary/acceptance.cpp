@@ -89,7 +89,7 @@ class Acceptance {
   void add_objective(const ObjectiveEstimate& o) {
     using enum VerdictReason;
     const VerdictReason reason = judge(o);
-    if (reason == mean || reason == failed_requests || reason == mean_undecided) {
+    if (reason == mean || reason == mean_undecided) {
       const double missed = o.share_used->high * (1.0 - o.target);
       if (may_lower_shared_target(o)) {
         missed_by_kind_[o.kind] = std::max(missed_by_kind_[o.kind], missed);

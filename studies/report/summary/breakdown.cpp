@@ -38,18 +38,14 @@ DowntimeBreakdown downtime_breakdown(const RunReportData& report, Language langu
   switch (kind) {
     case Breakdown::causes:
       breakdown = {i18n("Causes of downtime"), i18n("share of the downtime"),
-                   leading_causes(context, s)};
-      if (failed_requests_exceed_downtime(s)) {
-        breakdown.title = i18n("Causes of failed requests");
-        breakdown.subtitle = i18n("share of the failed requests");
-      }
+                   downtime_causes(context, s)};
       break;
     case Breakdown::trigger:
-      breakdown = {i18n("Downtime by trigger"), i18n("the event that started each outage"),
+      breakdown = {i18n("Downtime by trigger"), i18n("the event that caused each part of it"),
                    downtime_by_trigger(context, s)};
       break;
     case Breakdown::category:
-      breakdown = {i18n("Downtime by category"), i18n("the kind of event that started each outage"),
+      breakdown = {i18n("Downtime by category"), i18n("the kind of event that caused it"),
                    downtime_by_category(context, s)};
       break;
     case Breakdown::incident_phase:
@@ -57,9 +53,11 @@ DowntimeBreakdown downtime_breakdown(const RunReportData& report, Language langu
           i18n("Downtime by incident phase"), i18n("from failure to completed repair"), {}};
       for (const IncidentPhaseShare& phase : s.downtime_by_crew_phase)
         breakdown.shares.push_back({incident_phase_text(i18n, phase.phase), phase.share});
+      add_downtimes(i18n, s, breakdown.shares);
       return breakdown;
   }
   breakdown.shares = merge_minor_causes(i18n, std::move(breakdown.shares), max_rows);
+  add_downtimes(i18n, s, breakdown.shares);
   return breakdown;
 }
 

@@ -11,8 +11,8 @@
 namespace nines::report {
 
 enum class Breakdown : unsigned char {
-  causes,          ///< the causes of the summary; of failed requests, if it leads with those
-  trigger,         ///< the failure mode or planned work that started each outage
+  causes,          ///< the causes of the summary
+  trigger,         ///< the failure mode or planned work that caused each part
   category,        ///< the kind of trigger, such as hardware failures or deployments
   incident_phase,  ///< from the failure to the completed repair, in that order
 };

@@ -60,6 +60,7 @@ bool load_caused_real_overload(const ServiceEstimates& service, const CategorySh
          (service.saturated_per_year_s && service.saturated_per_year_s->high > 0.5 * triggered_s);
 }
 
+constexpr double kMinNotableShare = 0.1;
 constexpr double kMaxUnexplainedShare = 0.19;  // limit on the downtime share listed as "other"
 
 /// Sums shares by label, merging causes that differ only in which similar component they name.
@@ -108,15 +109,16 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
   if (kind == BuiltInCategory::maintenance && context.is_import() && work.size() == 1) {
     return context.i18n("{} ({})", label, work.front().name);
   }
-  // Requests that fail although nothing has happened meet too little capacity.
+  // Requests that fail although nothing has happened meet too little capacity. In steady state,
+  // something may have happened before the start, unless the overload is the normal state.
+  const double least_overload_s = context.report.campaign.steady_state ? 0.5 * kYear_s : 0.0;
   if (category.name == Model().cause_categories.front().name && !category.is_mode_name &&
-      !context.report.campaign.steady_state && service.saturated_per_year_s &&
-      service.saturated_per_year_s->value > 0)
+      service.saturated_per_year_s && service.saturated_per_year_s->value > least_overload_s)
     return context.i18n("overload");
   if (kind != BuiltInCategory::load) return label;
   const auto load_share = std::ranges::find(service.downtime_by_category, category.name,
                                             [](const CategoryShare& b) { return b.category.name; });
-  const bool load_is_incidental = !context.leads_with_requests(service) &&
+  const bool load_is_incidental = partial_share_of(service) < kMinNotableShare &&
                                   load_share != service.downtime_by_category.end() &&
                                   !load_caused_real_overload(service, *load_share);
   return load_is_incidental ? context.i18n("failures") : label;
@@ -147,6 +149,7 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string word = failure_mode_word(i18n, cause.category.name);
     const std::string mode = !category_text.empty()              ? category_text
                              : !is_component_failure || !is_noun ? word
+                             : cause.category.name == "failure"  ? i18n("failures")
                              : cause.category.name == "provider" ? i18n("{} outages", word)
                                                                  : i18n("{} failures", word);
     const bool names_work = detail == TriggerDetail::component && !category_text.empty() &&
@@ -280,6 +283,8 @@ std::string describe_single_cause(const Topology& topology, const Localiser& i18
                  : i18n("waiting for a host with free capacity");
     case Cause::Kind::no_members:
       return i18n("waiting for new members");
+    case Cause::Kind::partial_outage:
+      return i18n("partial outages in planned work");
     case Cause::Kind::other_cut_sets:
       return i18n("other combinations of failures");
     default:
@@ -297,6 +302,8 @@ void add_share_to_sum(Estimate& sum, const Estimate& share) {
 
 std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
                              const std::vector<Cause>& causes) {
+  if (causes.size() > 1 && causes.back().kind == Cause::Kind::partial_outage)
+    return i18n("{}, in part", describe_single_cause(topology, i18n, causes.front()));
   if (causes.size() == 1) return describe_single_cause(topology, i18n, causes.front());
   if (const TopologyGroup* const resyncing = group_failed_during_resync(topology, causes))
     return i18n("{} failure during a resync", readable_name(*resyncing));
@@ -304,10 +311,6 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
   if (group != nullptr && causes.size() > 2 && causes.size() == group->members.size()) {
     return i18n("all {} down together",
                 counted_members_text(i18n, causes.size(), readable_name(*group)));
-  }
-  if (group != nullptr && group->members.size() > 2) {
-    return i18n("any {0} of the {1} down together", causes.size(),
-                counted_members_text(i18n, group->members.size(), readable_name(*group)));
   }
   std::vector<std::string> plain_names;
   for (const Cause& cause : causes) {
@@ -319,27 +322,19 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
 
 std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context,
                                                    const ServiceEstimates& service) {
-  double non_failure_share = 0.0;
+  double non_failure_share = partial_share_of(service);  // a cut set says little about these
   for (const CategoryShare& category : service.downtime_by_category) {
     const std::string label = cause_category_label(context, service, category.category);
     if (!label.empty() && label != context.i18n("failures"))
       non_failure_share += category.share.value;
   }
-  if (non_failure_share < 0.1) {
+  if (non_failure_share < kMinNotableShare) {
     std::vector<LabelledDowntimeCause> sets = causes_by_cut_set(context, service);
     if (top_causes_cover_most_downtime(sets) || service.downtime_by_cause.empty()) return sets;
   }
   return causes_by_trigger(
       context, service,
       with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause));
-}
-
-std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
-                                                  const ServiceEstimates& service) {
-  if (!context.leads_with_requests(service)) return downtime_causes(context, service);
-  return causes_by_trigger(context, service,
-                           with_minor_shares(service.failed_requests_by_cause,
-                                             service.minor_shares.failed_requests_by_cause));
 }
 
 std::vector<LabelledDowntimeCause> downtime_by_trigger(const SummaryContext& context,
@@ -362,18 +357,16 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
   constexpr std::size_t kMaxLineWidth = 72;  // exceeded if the named causes explain too little
   constexpr std::size_t kMaxColumns = 84;    // a Korean character takes two columns
   constexpr std::size_t kMaxCausesNamed = 10;
-  const std::vector<LabelledDowntimeCause> sorted = leading_causes(context, service);
+  std::vector<LabelledDowntimeCause> sorted = downtime_causes(context, service);
   const Localiser& i18n = context.i18n;
+  if (!is_availability_above_nine_nines(service) && !leads_with_reliability(service))
+    add_downtimes(i18n, service, sorted);
   if (sorted.empty()) return {};
   const bool is_brief = context.top_level_services.size() > 1;
-  const std::string& first = sorted.front().label;
-  const std::string first_share = i18n.rounded_percent(sorted.front().share.value);
-  std::string text = context.leads_with_requests(service)
-                         ? i18n("{} {} of failed requests", first, first_share)
-                         : first + " " + first_share;
+  std::string text = sorted.front().label + " " + downtime_and_share_text(i18n, sorted.front());
   double unexplained = 1.0 - sorted.front().share.value;
   for (const LabelledDowntimeCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
-    const std::string item = cause.label + " " + i18n.rounded_percent(cause.share.value);
+    const std::string item = cause.label + " " + downtime_and_share_text(i18n, cause);
     const bool fits = !is_brief && cause.share.value >= 0.01 &&
                       character_count(text) + character_count(item) <= kMaxLineWidth &&
                       display_width(text) + display_width(item) <= kMaxColumns;

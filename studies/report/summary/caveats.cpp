@@ -21,16 +21,6 @@
 namespace nines::report {
 namespace {
 
-/// True for an import whose only doubt about the sampling is a downtime that, even at its upper
-/// limit, is small beside the failed requests.
-bool has_only_minor_downtime_warnings(const SummaryContext& context, const ServiceEstimates& s) {
-  const auto is_about_downtime = [](const SamplingWarning& warning) {
-    return warning.measure_key == "unavailability";
-  };
-  return context.is_import() && std::ranges::all_of(s.warnings, is_about_downtime) &&
-         s.unavailability.high < 0.2 * failed_request_share(s).value_or(Estimate{}).value;
-}
-
 /// Warns if the runs stopped early or undersampled a cause; otherwise returns "".
 std::string insufficient_sampling_warning(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
@@ -45,7 +35,6 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
   bool may_miss_outages = false;
   std::string not_estimated;
   for (const ServiceEstimates* const s : context.top_level_services) {
-    if (has_only_minor_downtime_warnings(context, *s)) continue;
     append(service_warnings, s->warnings);
     may_miss_outages = may_miss_outages || may_underestimate_downtime(*s);
   }
@@ -168,9 +157,7 @@ std::string uneven_schedule_warning(const SummaryContext& context) {
              cause.share.value * std::abs(starts - mean_starts) >= 0.02 * starts;
     };
     if (std::ranges::none_of(context.top_level_services, [&](const ServiceEstimates* s) {
-          return std::ranges::any_of(
-              context.leads_with_requests(*s) ? s->failed_requests_by_cause : s->downtime_by_cause,
-              distorts_result);
+          return std::ranges::any_of(s->downtime_by_cause, distorts_result);
         }))
       continue;
     return context.i18n(

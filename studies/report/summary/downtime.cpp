@@ -51,16 +51,13 @@ std::string availability_summary(const SummaryContext& context, const ServiceEst
   return is_availability_above_nine_nines(s) ? bound : i18n("probably above {}", bound);
 }
 
-/// Describes the 90 % range due to input uncertainty, widened to cover the confidence interval: of
-/// the failed requests if they lead, otherwise of the downtime. Returns "" if there is none.
+/// Describes the 90 % range due to input uncertainty, widened to cover the confidence interval.
+/// Returns "" if there is none.
 std::string input_uncertainty_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const ServiceUncertainty* const uncertainty = context.input_uncertainty_of(s);
   if (uncertainty == nullptr) return {};
-  const bool is_of_requests = context.leads_with_requests(s);
-  const Estimate nominal =
-      is_of_requests ? failed_request_share(s).value_or(Estimate{}) : s.unavailability;
-  if (is_negligible_unavailability(nominal.value)) return {};
-  const auto [low, high] = range_with_input_uncertainty(*uncertainty, s, is_of_requests);
+  if (is_negligible_unavailability(s.unavailability.value)) return {};
+  const auto [low, high] = range_with_input_uncertainty(*uncertainty, s);
   const Localiser& i18n = context.i18n;
   const double period_s = context.estimates.rate_basis.period_years() * kYear_s;
   const std::string nines = is_negligible_unavailability(low) ? "≥ " + nines_text(high)
@@ -76,9 +73,13 @@ std::string input_uncertainty_summary(const SummaryContext& context, const Servi
                                    : range + i18n("; inputs without a range are taken as exact");
 }
 
+bool has_notable_partial_outages(const ServiceEstimates& s) { return partial_share_of(s) >= 0.05; }
+
 std::string outage_count_text(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const double count = s.outages_per_year.value;
+  if (has_notable_partial_outages(s))
+    return i18n(", {} of it partial", i18n.rounded_percent(partial_share_of(s)));
   if (!(count > 0)) return {};
   const std::string amount = format_two_significant_digits(count);
   if (count >= 0.95) return i18n(", in {} outage{}", amount, amount == "1" ? "" : "s");
@@ -101,17 +102,6 @@ std::string downtime_summary(const SummaryContext& context, const ServiceEstimat
   }
   return context.with_per_year_or_run_suffix(mean_downtime_text(i18n, downtime)) +
          duration_precision_text(context, downtime) + outage_count_text(context, s);
-}
-
-/// Returns "; partial outages 34 min a year" if they matter, otherwise "".
-std::string partial_outages_note(const SummaryContext& context, const ServiceEstimates& s) {
-  const Localiser& i18n = context.i18n;
-  const double degraded_s = s.degraded_per_year_s.value_or(Estimate{}).value;
-  if (!failed_requests_exceed_downtime(s) || !(degraded_s > 0)) return {};
-  const double share = degraded_s / (context.estimates.rate_basis.period_years() * kYear_s);
-  return i18n("; partial outages {}",
-              share < 0.05 ? context.with_per_year_or_run_suffix(i18n.rough_duration(degraded_s))
-                           : i18n("{} of the time", i18n.rounded_percent(share)));
 }
 
 /// Describes the share of requests that fail, and the downtime that would fail as many.
@@ -137,7 +127,7 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
   const double mean_s = s.outage_duration_s->value;
   std::string text = i18n("last {} on average", i18n.rough_duration(mean_s));
   const double p95_downtime_s = s.downtime_quantiles_s.p95.value;
-  if (!(p95_downtime_s > 0) ||
+  if (!(p95_downtime_s > 0) || has_notable_partial_outages(s) ||
       !(context.report.has_one_year_runs() || context.estimates.rate_basis.is_per_run))
     return text;
   // A bad year with less downtime than one average outage would look like a contradiction.
@@ -156,31 +146,18 @@ std::string outage_lengths_summary(const SummaryContext& context, const ServiceE
 /// Returns the lines on the requests, availability and downtime of a service. A text may be empty.
 SummaryLines availability_lines(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  const std::string requests = i18n("Requests");
-  const std::string availability = i18n("Availability");
-  const SummaryLine downtime{i18n("Downtime"),
-                             (s.is_of_average_guest ? i18n("for each guest, ") : "") +
-                                 downtime_summary(context, s) + partial_outages_note(context, s)};
-  if (!context.leads_with_requests(s)) {
-    return {{.label = availability,
-             .text = availability_summary(context, s),
-             .is_downtime_caveat = is_availability_above_nine_nines(s)},
-            downtime,
-            {.label = downtime.label,
-             .text = input_uncertainty_summary(context, s),
-             .is_downtime_caveat = true}};
-  }
-  SummaryLines lines{{requests, requests_summary(context, s)},
-                     {requests, input_uncertainty_summary(context, s)}};
-  if (!context.is_import()) {
-    lines.push_back(
-        {.label = availability,
-         .text = i18n("counting full outages only, ") + availability_summary(context, s),
-         .place = TerminalPlace::elsewhere});
-  }
-  // The requests are the headline, so this figure is not called downtime.
-  if (failed_requests_exceed_downtime(s)) lines.push_back({i18n("Full outages"), downtime.text});
-  return lines;
+  const std::string downtime = i18n("Downtime");
+  return {
+      {.label = i18n("Availability"),
+       .text = availability_summary(context, s),
+       .is_downtime_caveat = is_availability_above_nine_nines(s)},
+      {downtime,
+       (s.is_of_average_guest ? i18n("for each guest, ") : "") + downtime_summary(context, s)},
+      {.label = downtime,
+       .text = input_uncertainty_summary(context, s),
+       .is_downtime_caveat = true},
+      {i18n("Worst year"), years_text(context, s)},
+      {i18n("Requests"), failed_requests_exceed_downtime(s) ? requests_summary(context, s) : ""}};
 }
 
 SummaryLines leading_lines(const SummaryContext& context, const ServiceEstimates& s) {
@@ -356,13 +333,16 @@ SummaryLines single_service_lines(const SummaryContext& context) {
   const ServiceEstimates& s = *context.top_level_services.front();
   SummaryLines lines = leading_lines(context, s);
   std::string outages = s.is_never_repaired ? "" : outage_lengths_summary(context, s);
-  const bool has_downtime_line =
-      !context.leads_with_requests(s) || failed_requests_exceed_downtime(s);
-  if (!has_downtime_line && !outages.empty()) {
+  const bool are_partial_notable = has_notable_partial_outages(s);
+  if (are_partial_notable && is_negligible_unavailability(full_outage_time_s(s).value / kYear_s))
+    outages.clear();
+  if (are_partial_notable && !outages.empty()) {
     outages.insert(
         0, frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; ");
   }
-  lines.push_back({.label = i18n("Outages"), .text = outages, .dispensability = 2});
+  lines.push_back({.label = are_partial_notable ? i18n("Full outages") : i18n("Outages"),
+                   .text = outages,
+                   .dispensability = 2});
   append(lines, data_loss_lines(context));
   append(lines, durability_lines(context));
   lines.push_back({i18n("Causes"), causes_text(context, s)});
@@ -383,8 +363,7 @@ SummaryLines per_service_lines(const SummaryContext& context) {
   SummaryLines lines;
   for (const ServiceEstimates* const s : services) {
     SummaryLines block = leading_lines(context, *s);
-    if (!context.leads_with_requests(*s) && !s->is_never_repaired)
-      block.front().dispensability = 7;  // the downtime says it
+    if (!s->is_never_repaired) block.front().dispensability = 7;  // the downtime says it
     block.push_back({.label = i18n("Causes"),
                      .text = causes_text(context, *s),
                      .dispensability = s == services.front() ? 2 : 4});

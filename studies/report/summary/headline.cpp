@@ -23,14 +23,6 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
     return i18n("The {} is never repaired. Its {} is {} %.", name, reliability.notes.back(),
                 reliability.value);
   }
-  if (failed_requests_exceed_downtime(s)) {
-    const Estimate failed_share = failed_request_share(s).value_or(Estimate{});
-    const std::string requests_sentence =
-        i18n("The {} serves {} % of its requests.", name, format_availability_digits(failed_share));
-    return causes.empty()
-               ? requests_sentence
-               : i18n("{} Largest cause of failures: {}.", requests_sentence, causes.front().label);
-  }
   if (is_availability_above_nine_nines(s)) {
     return i18n(
         "In this model the downtime of the {} is negligible. Unmodelled causes will dominate.",
@@ -116,6 +108,17 @@ std::optional<Remedy> find_main_cause_remedy(const SummaryContext& context,
 
 }  // namespace
 
+void add_downtimes(const Localiser& i18n, const ServiceEstimates& service,
+                   std::vector<LabelledDowntimeCause>& causes) {
+  for (LabelledDowntimeCause& cause : causes)
+    cause.downtime = i18n.rough_duration(cause.share.value * service.downtime_per_year_s.value);
+}
+
+std::string downtime_and_share_text(const Localiser& i18n, const LabelledDowntimeCause& cause) {
+  const std::string share = i18n.rounded_percent(cause.share.value);
+  return cause.downtime.empty() ? share : i18n("{} ({})", cause.downtime, share);
+}
+
 ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service) {
   const SummaryOptions options{.language = language, .medium = Medium::window};
   const SummaryContext context = make_summary_context(report, options);
@@ -123,7 +126,7 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
   const ServiceEstimates& whole =
       context.estimates.services.at(s.parent_service_index.value_or(service));
   ServiceHeadline headline;
-  headline.causes = leading_causes(context, s);
+  headline.causes = downtime_causes(context, s);
   headline.sentence = headline_sentence(context, s, headline.causes);
   if (!headline.causes.empty()) {
     headline.main_cause_remedy =
@@ -139,8 +142,16 @@ DowntimeAttribution attribute_downtime(const RunReportData& report, Language lan
   const CauseToComponentResolver resolver(
       report.topology, report.estimates.services[s.parent_service_index.value_or(service)].name);
   constexpr std::size_t kMaxLabelledSets = 200;
+  const Localiser i18n(language);
   DowntimeAttribution attribution;
-  for (const CauseShare& set : s.downtime_by_cut_set) {
+  const ComponentFamilyLabeller similar(report.topology, i18n);
+  const auto label_of_set = [&](const std::vector<Cause>& causes) {
+    const std::string general = similar.describe_similar_cut_sets(causes);
+    return general.empty() ? describe_cut_set(report.topology, i18n, causes) : general;
+  };
+  std::vector<CauseShare> sets = s.downtime_by_cut_set;
+  append(sets, s.minor_shares.downtime_by_cut_set);
+  for (const CauseShare& set : sets) {
     std::set<std::size_t> components;
     for (const Cause& cause : set.causes) {
       for (const std::size_t c : resolver.components_of(cause)) components.insert(c);
@@ -151,15 +162,14 @@ DowntimeAttribution attribute_downtime(const RunReportData& report, Language lan
           attribution.share_by_component.try_emplace(c, Estimate{0, 0, 0}).first->second,
           set.share);
     }
-    if (set.causes.size() == 2 && components.size() == 2) {
+    if (set.causes.size() == 2 && components.size() == 2 &&
+        set.causes.back().kind != Cause::Kind::partial_outage) {
       attribution.two_component_cut_sets.push_back(
           {*components.begin(), *components.rbegin(), set.share.value});
     }
     const bool needs_label = attribution.cut_sets.size() < kMaxLabelledSets;
-    attribution.cut_sets.push_back(
-        {{components.begin(), components.end()},
-         {needs_label ? describe_cut_set(report.topology, Localiser(language), set.causes) : "",
-          set.share}});
+    attribution.cut_sets.push_back({{components.begin(), components.end()},
+                                    {needs_label ? label_of_set(set.causes) : "", set.share}});
   }
   return attribution;
 }

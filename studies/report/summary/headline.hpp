@@ -11,7 +11,13 @@ namespace nines::report {
 struct LabelledDowntimeCause {
   std::string label;
   Estimate share;  ///< fraction of the downtime; merged causes add up their confidence limits
+  std::string downtime = {};  ///< such as "12 min"; empty unless `add_downtimes` has set it
 };
+/// Sets the time that each share stands for, in the period for which `service` is scaled.
+void add_downtimes(const Localiser& i18n, const ServiceEstimates& service,
+                   std::vector<LabelledDowntimeCause>& causes);
+/// Returns "12 min (30 %)".
+std::string downtime_and_share_text(const Localiser& i18n, const LabelledDowntimeCause& cause);
 
 struct ObjectiveVerdict {
   std::string objective_text;  ///< such as "RTO 1 h"

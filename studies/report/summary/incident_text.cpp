@@ -66,6 +66,8 @@ std::string incident_outage_text(const Localiser& i18n, const Incident& row) {
     const std::string time = typical_and_bad_text(i18n, row.outage_s);
     return row.guests_down > 0 ? time + ", " + guest_count_text(i18n, row.guests_down) : time;
   }
+  if (row.may_be_partial && row.downtime_per_year_s > 0)
+    return i18n("{} on average", i18n.rough_duration(row.downtime_per_year_s / row.per_year.value));
   if (row.outages_per_year > 0) {
     return i18n("{} in {} of cases",
                 i18n.rough_duration(row.downtime_per_year_s / row.outages_per_year),
@@ -246,6 +248,11 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
   sort_stably(notable, std::greater<>(),
               [](const NotableIncident& i) { return i.incident->severity(); });
   return notable;
+}
+
+std::string lasting_outage_text(const Localiser& i18n) {
+  return i18n("A service also counts as down if over {} of its requests fail for over {}",
+              i18n.exact_percent(kOutageShare), i18n.rough_duration(kLastingOutage_s));
 }
 
 std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdict) {

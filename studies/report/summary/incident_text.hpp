@@ -40,5 +40,7 @@ std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdic
 /// `service` must already be scaled to `basis`.
 std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& service,
                                 const RateReportingPeriod& basis = {});
+/// Says when a partial outage is an outage for the incidents, the RTO and the SPOFs.
+std::string lasting_outage_text(const Localiser& i18n);
 
 }  // namespace nines::report

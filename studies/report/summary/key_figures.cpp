@@ -48,18 +48,13 @@ std::string key_nines_text(const Estimate& nines, RunState state) {
 KeyFigure availability_figure(const SummaryContext& context, const ServiceEstimates& s,
                               RunState state) {
   const Localiser& i18n = context.i18n;
-  const bool is_by_requests = failed_requests_exceed_downtime(s);
-  const Estimate failed = is_by_requests ? *failed_request_share(s) : s.unavailability;
-  const Estimate nines = is_by_requests
-                             ? map_decreasing(failed, [](double f) { return 0.0 - std::log10(f); })
-                             : s.nines;
-  KeyFigure figure{.title = is_by_requests ? i18n("Request success") : i18n("Availability"),
-                   .unit = i18n("nines")};
-  if (!is_by_requests && cannot_go_down(s)) {
+  const Estimate& nines = s.nines;
+  KeyFigure figure{.title = i18n("Availability"), .unit = i18n("nines")};
+  if (cannot_go_down(s)) {
     figure.value = "100";
     figure.unit = "%";
     figure.notes = {i18n("no failure can take it down")};
-  } else if (!is_by_requests && s.no_downtime_seen) {
+  } else if (s.no_downtime_seen) {
     const double bound = std::floor(10.0 * std::clamp(nines.low, 0.0, kMaxNines)) / 10.0;
     figure.value = fmt::format(">{:g}", bound);
     figure.notes = {limit_with_confidence_level(context, i18n("lower limit"))};
@@ -72,9 +67,7 @@ KeyFigure availability_figure(const SummaryContext& context, const ServiceEstima
     const std::string range = nines.high <= kMaxNines ? i18n("{:.2f} to {:.2f}", low, nines.high)
                                                       : i18n("{:.2f} or more", low);
     figure.notes = {with_confidence_level(context, range),
-                    is_by_requests
-                        ? i18n("{} % of requests succeed", format_availability_digits(failed))
-                        : i18n("up {} % of the time", format_availability_digits(failed))};
+                    i18n("up {} % of the time", format_availability_digits(s.unavailability))};
   }
   return figure;
 }
@@ -82,8 +75,7 @@ KeyFigure availability_figure(const SummaryContext& context, const ServiceEstima
 KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const Estimate& downtime = s.downtime_per_year_s;
-  KeyFigure figure{.title = failed_requests_exceed_downtime(s) ? i18n("Downtime (full outages)")
-                                                               : i18n("Downtime")};
+  KeyFigure figure{.title = i18n("Downtime")};
   if (cannot_go_down(s) || is_availability_above_nine_nines(s)) {
     figure.value = cannot_go_down(s) ? i18n("None") : i18n("Negligible");
     figure.is_number = false;
@@ -218,11 +210,8 @@ std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language 
         figure.missing_input && figure.missing_input->kind == Remedy::Kind::set_write_rate;
     if (!lacks_write_rate && objective->kind != ObjectiveKind::experiments)
       figure.missing_input.reset();
-    // The budget goes with the figure that spends it: the failed requests, if they exceed downtime.
-    const bool counts_requests =
-        whole.failed_requests_count_against_slo && failed_requests_exceed_downtime(whole);
     if (const auto budget = error_budget_verdict(context, *objective))
-      (counts_requests ? availability : downtime).verdicts.push_back(*budget);
+      downtime.verdicts.push_back(*budget);
   }
   if (state == RunState::running) {
     for (KeyFigure& figure : figures) figure.title = context.i18n("{}, so far", figure.title);

@@ -3,6 +3,7 @@
 #include <cctype>
 
 #include "studies/report/format/text.hpp"
+#include "topologies/compiling/member_classes.hpp"
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::report {
@@ -26,22 +27,54 @@ std::string counted_members_text(const Localiser& i18n, std::size_t count,
                                     count, group_name);
 }
 
+namespace {
+
+/// Returns how many failed members always take `group` down; 0 if it matters which they are.
+std::size_t fatal_member_count(const TopologyGroup& group) {
+  const GroupCutSetModel& model = group.cut_set_model;
+  if (group.shard || group.quorum_witness || model.pool_layout || model.members_per_set > 0 ||
+      model.min_healthy > group.members.size())
+    return 0;
+  return group.members.size() - model.min_healthy + 1;
+}
+
+}  // namespace
+
 ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n)
     : topology_(topology), i18n_(i18n) {
+  // Equal servers in equal racks are interchangeable, whatever else those racks hold.
+  const std::vector<MemberClass> classes = classify_members(topology, 1);
   for (const TopologyGroup& group : topology.groups) {
     const std::vector<ComponentOrGroupRef>& members = group.members_across_shards();
-    for (std::size_t m = 0; members.size() > 1 && m < members.size(); ++m) {
-      if (!members[m].is_group) {
-        family_by_name_.try_emplace(topology.name_of(members[m]),
-                                    Family{readable_name(group), true});
-      }
+    const auto is_like_first = [&](ComponentOrGroupRef member) {
+      return !member.is_group && classes[member.index].kind == classes[members.front().index].kind;
+    };
+    if (members.size() < 2 || !std::ranges::all_of(members, is_like_first)) continue;
+    for (const ComponentOrGroupRef member : members) {
+      family_by_name_.try_emplace(topology.name_of(member),
+                                  Family{readable_name(group), true, classes[member.index].kind,
+                                         fatal_member_count(group)});
     }
   }
-  for (const TopologyComponent& component : topology.components) {
+  // Among interchangeable components, the names only find a label. It must fit no other component.
+  std::map<std::pair<std::string, std::uint64_t>, std::vector<const TopologyComponent*>> alike;
+  std::map<std::string, std::size_t> count_by_label;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& component = topology.components[c];
     const std::string name = readable_name(component);
-    const bool is_title = name != component.declared_name();
-    family_by_name_.try_emplace(component.name,
-                                Family{is_title ? name : replace_numbers_with_wildcard(name)});
+    const std::string label =
+        name != component.declared_name() ? name : replace_numbers_with_wildcard(name);
+    ++count_by_label[label];
+    if (!is_component(component.name)) alike[{label, classes[c].kind}].push_back(&component);
+  }
+  for (const auto& [key, components] : alike) {
+    const auto& [label, kind] = key;
+    const Family family{components.size() == count_by_label[label]
+                            ? label
+                            : i18n("like {}", components.front()->declared_name()),
+                        false, kind};
+    for (const TopologyComponent* const component : components)
+      family_by_name_.emplace(component->name, family);
   }
   for (const auto& [name, family] : family_by_name_) ++family_sizes_[family];
 }
@@ -57,15 +90,18 @@ std::string ComponentFamilyLabeller::family_label(const std::string& name) const
 }
 
 std::string ComponentFamilyLabeller::describe_n_of_family(const Family& family, std::size_t count,
-                                                          const std::string& example) const {
+                                                          const std::string& example,
+                                                          bool is_whole_set) const {
   const std::size_t size = family_sizes_.at(family);
   if (size < 2) return readable_name(topology_, example);
   const std::string whole_family =
       family.is_group ? counted_members_text(i18n_, size, family.name)
                       : i18n_.in_context("components")("{0} {1}", size, family.name);
-  return count == size ? i18n_("all {}", whole_family)
-         : count == 1  ? i18n_("any one of the {}", whole_family)
-                       : i18n_("any {0} of the {1}", count, whole_family);
+  if (count == size) return i18n_("all {}", whole_family);
+  if (count == 1) return i18n_(is_whole_set ? "any one of the {}" : "one of the {}", whole_family);
+  return i18n_(
+      is_whole_set && count == family.fatal_count ? "any {0} of the {1}" : "{0} of the {1}", count,
+      whole_family);
 }
 
 std::string ComponentFamilyLabeller::describe_similar_cut_sets(
@@ -73,6 +109,10 @@ std::string ComponentFamilyLabeller::describe_similar_cut_sets(
   if (causes.size() > 1 && causes.back().phase == DowntimePhase::rebuild) {
     const std::string failures = describe_similar_cut_sets({causes.begin(), causes.end() - 1});
     return failures.empty() ? "" : i18n_("{0} while {1} rebuilds", failures, causes.back().subject);
+  }
+  if (causes.size() > 1 && causes.back().kind == Cause::Kind::partial_outage) {
+    const std::string failure = describe_similar_cut_sets({causes.front()});
+    return failure.empty() ? "" : i18n_("{}, in part", failure);
   }
   std::map<Family, std::pair<std::size_t, std::string>> counts;  // count and one example name
   bool any_has_similar = false;
@@ -86,8 +126,8 @@ std::string ComponentFamilyLabeller::describe_similar_cut_sets(
   if (!any_has_similar) return {};
   std::vector<std::string> phrases;
   for (const auto& [family, count_and_example] : counts) {
-    phrases.push_back(
-        describe_n_of_family(family, count_and_example.first, count_and_example.second));
+    phrases.push_back(describe_n_of_family(family, count_and_example.first,
+                                           count_and_example.second, counts.size() == 1));
   }
   if (causes.size() > 1)
     return i18n_("{} down together", i18n_.join_names(phrases, phrases.size()));

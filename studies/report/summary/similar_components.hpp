@@ -1,4 +1,4 @@
-// Finds families of similar components: the members of a group, or names like host-1 and host-2.
+// Finds families of interchangeable components: those with equal settings and surroundings.
 #pragma once
 
 #include <map>
@@ -27,7 +27,7 @@ class ComponentFamilyLabeller {
   bool is_component(const std::string& name) const { return family_by_name_.contains(name); }
   /// Returns "web members", "nodes" or "host-*"; the component's own name if no other is similar.
   std::string family_label(const std::string& name) const;
-  /// Describes all cut sets like `causes`: "any 2 of the 4 host-* down together". Returns "" if a
+  /// Describes all cut sets like `causes`: "2 of the 4 host-* down together". Returns "" if a
   /// cause is not a component, or if none of the components has a similar one.
   std::string describe_similar_cut_sets(const std::vector<Cause>& causes) const;
 
@@ -35,10 +35,12 @@ class ComponentFamilyLabeller {
   struct Family {
     std::string name;  ///< a title, the group's name, or a pattern such as "host-*"
     bool is_group = false;
+    std::uint64_t kind = 0;       ///< a `MemberClass::kind`
+    std::size_t fatal_count = 0;  ///< if not 0, any so many take their group down
     auto operator<=>(const Family&) const = default;
   };
   std::string describe_n_of_family(const Family& family, std::size_t count,
-                                   const std::string& example) const;
+                                   const std::string& example, bool is_whole_set) const;
 
   const Topology& topology_;
   const Localiser& i18n_;

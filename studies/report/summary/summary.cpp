@@ -27,7 +27,8 @@ std::string describe_runs(const SummaryContext& context) {
           : i18n.in_context("runs")("{0} of {1}", format_count(runs, "run"),
                                     format_period(report.campaign.horizon_s), format_integer(runs),
                                     i18n.duration(report.campaign.horizon_s));
-  return plain_runs + (report.outcome.rare_event_summary ? i18n(" plus rare-event sampling") : "");
+  return plain_runs + period_reason_text(context) +
+         (report.outcome.rare_event_summary ? i18n(" plus rare-event sampling") : "");
 }
 
 SummaryLines next_command_lines(const SummaryContext& context) {
@@ -79,6 +80,21 @@ SummaryLines incident_table(const SummaryContext& context) {
     lines[i + 1].dispensability = kDispensability.at(rows[i].priority);
   }
   return lines;
+}
+
+/// Explains the table of incidents, if a partial outage may be among those that it calls down.
+SummaryLines lasting_outage_lines(const SummaryContext& context) {
+  const auto lasts = [](const Incident& row) {
+    return row.outage_s.bad > kLastingOutage_s && row.outages_per_year < 0.5 * row.per_year.value;
+  };
+  if (std::ranges::none_of(context.top_level_services, [&](const ServiceEstimates* s) {
+        return partial_share_of(*s) > 0.01 && s->incidents &&
+               std::ranges::any_of(s->incidents->rows, lasts);
+      }))
+    return {};
+  return {{.label = context.i18n("Note"),
+           .text = lasting_outage_text(context.i18n),
+           .dispensability = 2}};
 }
 
 std::size_t label_width_of(const SummaryLines& lines) {
@@ -145,9 +161,7 @@ const ServiceUncertainty* SummaryContext::input_uncertainty_of(
   const std::vector<ServiceUncertainty>& all = report.input_uncertainty->services;
   const auto at = std::ranges::find(all, service.name, &ServiceUncertainty::service);
   if (at == all.end()) return nullptr;
-  const MeasureUncertainty& measure =
-      leads_with_requests(service) ? at->failed_request_share : at->unavailability;
-  return measure.mean > 0 ? &*at : nullptr;
+  return at->unavailability.mean > 0 ? &*at : nullptr;
 }
 
 std::vector<const TopologyGroup*> groups_of_service(const Topology& topology,
@@ -175,10 +189,8 @@ SummaryContext make_summary_context(const RunReportData& report, const SummaryOp
   for (const ServiceEstimates& s : context.estimates.services) {
     if (!s.parent_service_index) context.top_level_services.push_back(&s);
   }
-  sort_stably(context.top_level_services, std::greater<>(), [&](const auto* s) {
-    return context.leads_with_requests(*s) ? failed_request_time_per_year_s(*s).value / kYear_s
-                                           : s->unavailability.value;
-  });
+  sort_stably(context.top_level_services, std::greater<>(),
+              [](const auto* s) { return s->unavailability.value; });
   return context;
 }
 
@@ -227,7 +239,7 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
                  {is_single_service ? single_service_lines(context) : per_service_lines(context),
                   exact_solution_lines(context)});
   summary.incident_table_position = lines.size();
-  append_section(lines, {assumed, verdict_lines(context)});
+  append_section(lines, {lasting_outage_lines(context), assumed, verdict_lines(context)});
   SummaryLines standing = unmodelled_risk_lines(context);
   append(standing, input_quality_lines(context));
   // An import rests on defaults, which its reader has not chosen.

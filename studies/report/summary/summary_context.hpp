@@ -1,7 +1,7 @@
 // The internal declarations that the source files of the run summary share.
 #pragma once
 
-#include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/estimates.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
 
@@ -19,11 +19,6 @@ struct SummaryContext {
   bool is_import() const { return options.import_summary.has_value(); }
   /// True if the reader has a topology file and a terminal, so that advice may name keys.
   bool may_name_keys() const { return is_for_terminal() && !is_import(); }
-  /// An import leads with the failed requests in any case, because its review counts those.
-  bool leads_with_requests(const ServiceEstimates& s) const {
-    return failed_requests_exceed_downtime(s) ||
-           (is_import() && failed_request_share(s).value_or(Estimate{}).value > 0);
-  }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
   std::string with_per_year_or_run_suffix(const std::string& amount) const {
     return estimates.rate_basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
@@ -69,6 +64,12 @@ SummaryLines single_service_lines(const SummaryContext& context);
 /// Returns the same results, and the verdicts, for each of several services.
 SummaryLines per_service_lines(const SummaryContext& context);
 
+// Defined in years.cpp.
+/// Returns " (the lifetime, as parts age)"; "" unless the runs are longer for such a reason.
+std::string period_reason_text(const SummaryContext& context);
+/// Gives the downtime of the first and the worst year; "" unless the years differ.
+std::string years_text(const SummaryContext& context, const ServiceEstimates& service);
+
 // Defined in reliability.cpp.
 /// True if the first outage is the end of the service, so that its downtime says little.
 bool leads_with_reliability(const ServiceEstimates& service);
@@ -83,24 +84,20 @@ SummaryLines exact_solution_lines(const SummaryContext& context);
 
 // Defined in causes.cpp.
 void add_share_to_sum(Estimate& sum, const Estimate& share);
-/// Describes a cut set. Sets that differ only in which members of a group failed get the same text.
+/// Describes a cut set by the names of its elements.
 std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
                              const std::vector<Cause>& causes);
-/// Returns the causes of downtime, largest first. Similar components count as one cause; if four
-/// causes still explain too little, causes are merged by failure mode.
+/// Returns the causes of downtime, largest first. Interchangeable components count as one cause; if
+/// four causes still explain too little, causes are merged by failure mode.
 std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context,
                                                    const ServiceEstimates& service);
-/// Returns the causes of failed requests if `leads_with_requests`, otherwise of
-/// downtime.
-std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
-                                                  const ServiceEstimates& service);
 /// Returns the downtime by failure mode and kind of component, or by entry of planned work.
 std::vector<LabelledDowntimeCause> downtime_by_trigger(const SummaryContext& context,
                                                        const ServiceEstimates& service);
 /// Returns the downtime by failure mode alone, or by kind of planned work.
 std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& context,
                                                         const ServiceEstimates& service);
-/// Formats `leading_causes` as one line. Returns "" if nothing failed in any run.
+/// Formats `downtime_causes` as one line. Returns "" if nothing failed in any run.
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service);
 
 // Defined in caveats.cpp.

@@ -25,7 +25,11 @@ std::string met_in_text(const Localiser& i18n, const ObjectiveEstimate& o) {
 std::string met_text(const Localiser& i18n, const ObjectiveEstimate& o) {
   if (o.kind == ObjectiveKind::durability) return i18n("met");
   if (o.met_probability.low == 0) return i18n("met on average");
-  if (o.is_slo()) return i18n("met on average, and in {}", met_in_text(i18n, o));
+  if (o.is_slo()) {
+    return i18n(o.is_of_worst_year ? "met on average in each year, and in {} or more"
+                                   : "met on average, and in {}",
+                met_in_text(i18n, o));
+  }
   if (!o.is_rto_or_rpo()) return i18n("met in {}", met_in_text(i18n, o));
   return i18n(o.covers.is_all() ? "met on each single event, and in {}"
                                 : "met on each covered event, and in {}",
@@ -78,8 +82,7 @@ std::string main_cause_note(const Localiser& i18n, const Assessment& assessment,
       worst = &s;
   }
   if (worst == nullptr) return {};
-  const bool is_of_requests =
-      reason == VerdictReason::failed_requests || o.kind == ObjectiveKind::requests;
+  const bool is_of_requests = o.kind == ObjectiveKind::requests;
   const std::vector<CauseShare>& causes =
       is_of_requests ? worst->failed_requests_by_cause : worst->downtime_by_cut_set;
   if (causes.empty()) return {};
@@ -124,17 +127,23 @@ std::string verdict_text(const Localiser& i18n, const Assessment& assessment,
       return met_text(i18n, o);
     case VerdictReason::mean:
       if (o.kind == ObjectiveKind::durability) return i18n("MISSED");
+      if (o.first_missed_year)
+        return i18n("MISSED on average, first in year {}", *o.first_missed_year);
       return missed > 0 && o.met_probability.high < 1.0
                  ? i18n("MISSED on average, and in {}", missed_in())
                  : i18n("MISSED on average");
-    case VerdictReason::failed_requests:
-      return i18n("MISSED on average, counting failed requests");
     case VerdictReason::share:
+      if (o.first_missed_year) {
+        return i18n("MISSED in up to {}, first in year {}; the limit is {}", missed_in(),
+                    *o.first_missed_year, i18n.exact_percent(1.0 - o.required_share));
+      }
       return i18n("MISSED in {}; the limit is {}", missed_in(),
                   i18n.exact_percent(1.0 - o.required_share));
     case VerdictReason::event:
       return event_verdict_text(i18n, *o.event_verdict) +
-             (missed > 0 ? i18n("; missed in {}", missed_in()) : "");
+             (missed > 0 ? i18n(o.is_of_worst_year ? "; missed in up to {}" : "; missed in {}",
+                                missed_in())
+                         : "");
     case VerdictReason::event_undecided:
       return event_verdict_text(i18n, *o.event_verdict);
     default:
@@ -150,6 +159,7 @@ std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& o)
     const std::string downtime = i18n.rough_duration(*o.error_budget->allowed_downtime_s);
     size = o.service_hours ? i18n(" ({} in service hours)", downtime) : i18n(" ({})", downtime);
   }
+  if (o.is_of_worst_year) size += i18n(" in the worst year");
   return used < 2.0 ? i18n("; uses {} of the error budget{}", i18n.rounded_percent(used), size)
                     : i18n("; uses {} times the error budget{}",
                            format_two_significant_digits(used), size);

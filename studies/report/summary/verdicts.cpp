@@ -34,8 +34,6 @@ std::string input_uncertainty_note(const SummaryContext& context, const Objectiv
 /// Returns the verdict and its reason. That on the durability also gives its figure.
 std::string verdict_and_figure(const SummaryContext& context, const ObjectiveEstimate& o) {
   const std::string text = verdict_text(context.i18n, context.report.estimates, o);
-  if (judge(o) == VerdictReason::failed_requests && context.may_name_keys())
-    return text + context.i18n(" (unless the service sets serves_at_least)");
   const ServiceEstimates* const service = least_durable_service(context.estimates);
   if (o.kind != ObjectiveKind::durability || service == nullptr) return text;
   return text + "; " + permanent_loss_sentence(context, *service);

@@ -8,6 +8,7 @@
 #include "models/measures/service_hours.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/study/definition/bounds.hpp"
 #include "studies/study/definition/factor_reading.hpp"
 #include "studies/study/definition/read_study.hpp"
@@ -540,8 +541,18 @@ class StudyReader {
 
   void read_simulation_settings(Study& study) {
     Campaign& campaign = study.campaign;
-    campaign = default_campaign(*base_topology());
+    if (const auto& topology = loaded_study_.base_topology->topology)
+      campaign = default_campaign(*topology);
     const Settings& s = settings_;
+    const StudyPeriod period = loaded_study_.texts.period;
+    if (s.boolean("steady_state") || period == StudyPeriod::steady_state)
+      use_steady_state(campaign);
+    if (period == StudyPeriod::first_year) {
+      campaign.judges_each_year = false;
+      campaign.horizon_s = kYear_s;
+    }
+    study.has_default_horizon = period == StudyPeriod::lifetime && !campaign.steady_state &&
+                                !s.is_explicit("horizon") && !s.has("experiment");
     if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&
         !s.has("experiment")) {
       campaign.sampling = Sampling::with_rare_events;
@@ -562,11 +573,10 @@ class StudyReader {
     }
     // Round up to whole blocks, so that all blocks have equal weight in paired differences.
     campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
-    if (s.has("horizon")) campaign.horizon_s = s.number("horizon");
+    if (s.is_explicit("horizon")) campaign.horizon_s = s.number("horizon");
     read_event_selection(study);
     if (s.has("seed")) campaign.seed = static_cast<std::uint64_t>(s.number("seed"));
     if (s.has("confidence")) campaign.confidence = s.number("confidence");
-    campaign.steady_state = s.boolean("steady_state");
   }
 
   void read_method(Study& study) {

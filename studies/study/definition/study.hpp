@@ -106,6 +106,7 @@ struct Study {
   /// If set, each design is solved as a Markov chain with these distributions, and has no runs.
   std::optional<DistributionForm> solved_form;
   SimulatedEventFilter event_selection;  ///< simulate failures only, or a single chaos experiment
+  bool has_default_horizon = false;      ///< it becomes the longest that any design needs
   PlanSettings plan_settings;
   bool uses_typical_values = false;  ///< in place of ideal defaults, in a trial of a plan's choice
   std::optional<InputPerturbation> perturbation;  ///< applied to all designs in a sensitivity trial
@@ -117,6 +118,14 @@ struct Study {
   /// without its factor: "Keep the old servers, Web servers = 4".
   std::string design_title(std::size_t design) const;
 };
+
+/// What a run covers if the study does not say. The order is that of `kStudyPeriodKeys`.
+enum class StudyPeriod : std::uint8_t {
+  first_year,    ///< that of stores which name no period
+  lifetime,      ///< if any design needs it; otherwise a year
+  steady_state,  ///< by `--steady-state`
+};
+inline constexpr std::array kStudyPeriodKeys{"first year", "lifetime", "steady state"};
 
 /// The source texts of a study. A store saves them, and rank 0 broadcasts them to the other ranks.
 struct StudySourceTexts {
@@ -130,6 +139,7 @@ struct StudySourceTexts {
   std::string table_text;
   ReferencedDataFiles data_files;  ///< data files that the topology and its designs refer to
   bool rare_event_sampling_disabled = false;  ///< by `--no-rare-events`
+  StudyPeriod period = StudyPeriod::lifetime;
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
 

@@ -225,6 +225,10 @@ StudySourceTexts Store::study_source_texts() const {
   StudySourceTexts texts;
   for (const auto& [key, text] : kStudyTextKeys) texts.*text = setting(key);
   texts.rare_event_sampling_disabled = setting("rare_events") == "off";
+  const auto period = std::ranges::find(kStudyPeriodKeys,
+                                        find_setting("period").value_or(kStudyPeriodKeys.front()));
+  if (period != kStudyPeriodKeys.end())
+    texts.period = static_cast<StudyPeriod>(period - kStudyPeriodKeys.begin());
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
@@ -264,6 +268,7 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     set_setting("input_hash", loaded.base_topology->topology->input_hash);
     set_setting("shard", fmt::format("{}/{}", shard.number, shard.count));
     set_setting("rare_events", texts.rare_event_sampling_disabled ? "off" : "sampled");
+    set_setting("period", kStudyPeriodKeys.at(static_cast<std::size_t>(texts.period)));
     if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
     add_data_files(texts.data_files);
     database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();

@@ -88,8 +88,8 @@ TEST_F(KeyFigures, WarnOfInstantFailoverOnlyIfAGroupHasIt) {
 TEST_F(KeyFigures, AreFollowedOnlyByTheBlocksThatALessonNames) {
   page().show_only_blocks({"failure_modes", "incident_phases", "yearly_downtime"});
   simulate_text(one_server_yaml("server"));
-  for (const char* text : {"Lost writes", "Hardware failures (server)", "Yearly downtime"})
-    EXPECT_TRUE(summary_texts().contains(text)) << text;
+  for (const char* text : {"Lost writes", "Hardware failures (server): ", "Yearly downtime"})
+    EXPECT_FALSE(summary_texts().filter(text).isEmpty()) << text;
   for (const char* text : {"Downtime by incident phase", "Causes of downtime", "Details"})
     EXPECT_FALSE(summary_texts().contains(text)) << text;
   EXPECT_TRUE(page().painted_summary().buttons().empty());
@@ -124,7 +124,7 @@ services: {events: {from: users, through: [a, b, c]}}
   EXPECT_TRUE(summary_texts().contains(to_qstring(chart.title)));
   ASSERT_EQ(chart.y.categories, (std::vector<std::string>{"big failure", "2 other causes"}));
   for (const std::string& label : chart.y.categories)
-    EXPECT_TRUE(summary_texts().contains(to_qstring(label))) << label;
+    EXPECT_FALSE(summary_texts().filter(to_qstring(label + ": ")).isEmpty()) << label;
   EXPECT_EQ(chart.bar_series.at(0).bars.at(0).color, SeriesColor::high_share);
   EXPECT_EQ(chart.bar_series.at(0).bars.at(1).color, SeriesColor::minor_share);
   EXPECT_TRUE(chart.lines.empty());

@@ -7,6 +7,7 @@
 #include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"

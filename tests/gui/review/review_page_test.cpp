@@ -237,7 +237,7 @@ class ConfigurationReview : public ConfigurationImport {
 TEST_F(ConfigurationReview, ShowsTheChangesAndCopiesThem) {
   click_and_wait("start-review");
   ASSERT_NE(page().review(), nullptr);
-  EXPECT_TRUE(page_says("storefront fails requests") && page_says("\nshop.yaml:") &&
+  EXPECT_TRUE(page_says("storefront is down for") && page_says("\nshop.yaml:") &&
               page_says("95 % CI"))
       << to_utf8(page_text());
   EXPECT_FALSE(page_text().contains(home_folder_));
@@ -253,7 +253,7 @@ TEST_F(ConfigurationReview, ShowsTheChangesAndCopiesThem) {
   EXPECT_FALSE(QApplication::clipboard()->text().contains(home_folder_));
   window().set_language("ko");
   wait_until_idle();
-  EXPECT_FALSE(page_says("fails requests"));
+  EXPECT_FALSE(page_says("is down for"));
   window().set_language("en");
 }
 

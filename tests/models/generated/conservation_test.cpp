@@ -78,9 +78,11 @@ std::string service_inconsistencies(const ServiceEstimates& s, const ServiceSumm
                                 1.0);
     const double outages = s.outages_per_year.value;
     if (s.time_between_outages_s && outages > 0) {
-      errors += describe_mismatch(
-          "up and down", outages * s.time_between_outages_s->value + s.downtime_per_year_s.value,
-          kYear_s);
+      errors +=
+          describe_mismatch("up and down",
+                            outages * s.time_between_outages_s->value +
+                                s.full_outage_per_year_s.value_or(s.downtime_per_year_s).value,
+                            kYear_s);
     }
   }
   if (s.request_availability && totals.offered_requests > 0) {

@@ -6,6 +6,7 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/models/generated/topology_generator.hpp"

@@ -22,7 +22,7 @@ CutSet scan_for_down_components(const CompiledService& service, const StateView&
   CutSet down;
   for (const CompiledComponent* const component : service.relevant_components.in_name_order()) {
     const bool is_degraded = std::ranges::any_of(component->failure_modes, [&](const auto& mode) {
-      return mode.capacity_factor < 1.0 && state.has_failed(mode.id);
+      return mode.only_degrades() && state.has_failed(mode.id);
     });
     if (is_degraded || !state.is_up(component->id))
       down.push_back(static_cast<std::uint32_t>(component->id));

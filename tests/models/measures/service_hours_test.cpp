@@ -2,6 +2,7 @@
 #include <cmath>
 #include <random>
 
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/support/support.hpp"

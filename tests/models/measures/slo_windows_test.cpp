@@ -3,6 +3,7 @@
 #include <map>
 
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::slo_windows_test {
@@ -98,17 +99,14 @@ faults:
   - {of: back, when: {at: 65d}, for: 2h}
 )",
                                                                         64, 120 * kDay_s);
-  std::map<std::string, std::pair<double, double>> met;  // by time, and counting failed requests
-  for (const ObjectiveEstimate& o : objectives) {
-    met[key_of(o.kind) + (":" + o.subject)] = {o.met_probability.value,
-                                               o.effective_met_probability().value};
-  }
-  const std::map<std::string, std::pair<double, double>> expected{
-      {"availability:", {0.75, 0.5}},
-      {"availability:shop", {1.0, 0.75}},
-      {"availability:admin", {0.75, 0.75}},
-      {"requests:", {0.75, 0.75}},
-      {"requests:shop", {0.75, 0.75}}};
+  std::map<std::string, double> met;
+  for (const ObjectiveEstimate& o : objectives)
+    met[key_of(o.kind) + (":" + o.subject)] = o.met_probability.value;
+  const std::map<std::string, double> expected{{"availability:", 0.5},
+                                               {"availability:shop", 0.75},
+                                               {"availability:admin", 0.75},
+                                               {"requests:", 0.75},
+                                               {"requests:shop", 0.75}};
   EXPECT_EQ(met, expected);
 }
 

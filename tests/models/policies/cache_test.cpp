@@ -48,7 +48,7 @@ TEST(Cache, ReadsOfAFailedMemberGoToTheDatabase) {
   const FaultImpact one_down =
       simulate_impact(cached_database_yaml(scripted_fault_yaml("mem-1", 100, 150)));
   EXPECT_NEAR(one_down.failed_requests, 120.0 * (150.0 + 50.0), 1e-6);
-  EXPECT_EQ(one_down.down_s, 0.0);
+  EXPECT_NEAR(one_down.down_s, one_down.failed_requests / 400, 1e-6);
   // Both members down: all 400 reads/s miss.
   const FaultImpact both_down = simulate_impact(cached_database_yaml(
       scripted_fault_yaml("mem-1", 100, 150) + scripted_fault_yaml("mem-2", 100, 150)));
@@ -106,7 +106,7 @@ TEST(Cache, UnreachableCacheSendsAllReadsToTheDatabase) {
                "  e: {between: [sw-2, mem-2]}\n");
   const FaultImpact partitioned = simulate_impact(text);
   EXPECT_NEAR(partitioned.failed_requests, 300.0 * 150.0, 1e-6);  // no warm-up after the partition
-  EXPECT_EQ(partitioned.down_s, 0.0);
+  EXPECT_NEAR(partitioned.down_s, 150.0 * 300 / 400, 1e-6);
 }
 
 }  // namespace

@@ -111,9 +111,8 @@ TEST(Raid, RebuildPausesWhileItsSourceDiskIsUnavailable) {
   };
   const Campaign campaign = fixed_runs(199 * kHour_s, 2);
   // Disk 2 does not age while it is unplugged, so 122 h of operation end at 142 h.
-  EXPECT_NEAR(
-      run_topology(yaml_with("122h"), campaign).service().outage_duration_s->value / kHour_s,
-      (20 + 57) / 2.0, 1);
+  EXPECT_NEAR(run_topology(yaml_with("122h"), campaign).service().unavailability.value * 199,
+              20 + 57, 1);
   EXPECT_NEAR(
       run_topology(yaml_with("125h"), campaign).service().outage_duration_s->value / kHour_s, 20.0,
       1e-6);

@@ -1,5 +1,6 @@
 // Tests that no command hides the assumptions or the rare causes that `nines run` reports.
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/report/summary/key_figures.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/support/program_json.hpp"

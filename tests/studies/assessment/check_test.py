@@ -85,7 +85,7 @@ UNMET = {
         "components: {web: {mttf: 9y, mttr: 1h, capacity: 90/s}}\n"
         "services: {site: {through: web, workload: {reads: 100/s}}}\n"
         "objectives: {availability: 99 %, service_hours: {hours: 08:00-18:00, days: mon-fri}}\n",
-        {"availability": "failed_requests"}),
+        {"availability": "mean"}),
 }
 
 

@@ -94,8 +94,9 @@ TEST(Cli, FailuresOnlyModeOmitsReleasesSurgesAndHumanError) {
     EXPECT_GT(shares[category], 0.0) << category;
   }
   EXPECT_GT(shares["releases"], 0.5);
-  EXPECT_EQ(simulate_shop("web-shop-in-use --failures-only")["unavailability"],
-            simulate_shop("web-shop")["unavailability"]);
+  // The first judges by time alone.
+  EXPECT_DOUBLE_EQ(simulate_shop("web-shop-in-use --failures-only")["downtime_per_year_s"]["value"],
+                   simulate_shop("web-shop")["full_outage_per_year_s"]["value"]);
 }
 
 /// `--failures-only` (failures only) must accept groups, crews and alerts that only maintenance

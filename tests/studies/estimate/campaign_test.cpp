@@ -10,6 +10,7 @@
 #include "engine/base/hash.hpp"
 #include "engine/run/fluids.hpp"
 #include "studies/estimate/measures.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/rows.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/nines.hpp"
@@ -499,8 +500,9 @@ TEST(Capacity, DegradedMemberKeepsAFractionOfItsCapacity) {
       "groups: {g: {policy: active_active, members: n}}\n"
       "services: {s: {from: users, through: g, workload: {writes: 80/s}}}\n",
       campaign);
-  EXPECT_TRUE(a.service().no_downtime_seen) << "degraded is not down";
+  EXPECT_EQ(a.service().outages_per_year.value, 0.0) << "degraded is not down";
   const double share = 10.0 / 1010.0;
+  expect_agrees(a.service().unavailability, share * 30 / 80, "partial downtime");
   expect_agrees(*a.service().degraded_per_year_s, share * kYear_s, "degraded time");
   expect_agrees(map_decreasing(*a.service().request_availability, [](double r) { return 1.0 - r; }),
                 share * 30.0 / 80.0, "requests not served");
@@ -614,7 +616,7 @@ TEST(Precision, StopsOnceTheConfidenceIntervalIsNarrowEnough) {
   EXPECT_EQ(a.outcome.stop_reason, StopReason::precision);
   const Estimate& u = a.service().unavailability;
   EXPECT_LE(0.5 * (u.high - u.low), 0.05 * u.value);
-  EXPECT_GE(a.summary().runs_with_outage, 100u);
+  EXPECT_GE(a.summary().downtime_and_outage_sums.runs_added, 100u);
   EXPECT_LT(a.outcome.summary.runs, 1'000'000u);
 }
 

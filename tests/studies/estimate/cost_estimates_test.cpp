@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/uncertainty/uncertainty.hpp"

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 #include <boost/math/special_functions/gamma.hpp>
 
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/rare_events/estimates/combine.hpp"

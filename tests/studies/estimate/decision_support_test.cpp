@@ -8,6 +8,7 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/assessment/bottleneck.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary.hpp"
@@ -65,7 +66,7 @@ TEST(Objectives, PerServiceProbabilitiesMatchThePoissonDistribution) {
   expect_agrees(met_probability(estimates, "availability", "b"), std::exp(-0.5),
                 "that of the topology", true);
   expect_agrees(met_probability(estimates, "availability", ""),
-                at_most_two_outages * std::exp(-0.5), "all at once", true);
+                at_most_two_outages * std::exp(-0.5) * std::exp(-1.0), "all at once", true);
   expect_agrees(met_probability(estimates, "rto_s", "b"), std::exp(-0.5), "own rto", true);
   expect_agrees(met_probability(estimates, "rto_s", ""), std::exp(-0.5), "rto of all", true);
   expect_agrees(met_probability(estimates, "requests", "c"), 2.0 * std::exp(-1.0),
@@ -73,7 +74,8 @@ TEST(Objectives, PerServiceProbabilitiesMatchThePoissonDistribution) {
   EXPECT_EQ(met_probability(estimates, "requests", "").value,
             met_probability(estimates, "requests", "c").value);
   EXPECT_EQ(met_probability(estimates, "rto_s", "a").value, 1.0);
-  EXPECT_EQ(met_probability(estimates, "availability", "c").value, 1.0);
+  expect_agrees(met_probability(estimates, "availability", "c"), std::exp(-1.0),
+                "no partial outage", true);
   EXPECT_THROW(met_probability(estimates, "requests", "a"), std::invalid_argument);
 }
 

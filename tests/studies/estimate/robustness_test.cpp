@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "models/measures/open_outages.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/report/run/report.hpp"
@@ -133,7 +135,8 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
     expect_in_range(s.downtime_per_year_s, 0.0, kYear_s * (1 + 1e-9), "downtime");
     expect_in_range(s.downtime_quantiles_s.p95, 0.0, kYear_s * (1 + 1e-9), "a quantile of it");
     if (s.outage_duration_s) {
-      expect_in_range(*s.outage_duration_s, 0.0, campaign.horizon_s * (1 + 1e-9), "an outage");
+      expect_in_range(*s.outage_duration_s, 0.0,
+                      (campaign.horizon_s + kLongestFollowUp_s) * (1 + 1e-9), "an outage");
     }
     for (const CauseShare& share : s.downtime_by_cut_set)
       expect_in_range(share.share, 0.0, 1.0, "blame");

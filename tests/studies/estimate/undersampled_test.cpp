@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/measures/summary_bytes.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"

@@ -88,7 +88,7 @@ objectives: {availability: 99.9 %, rto: 1h}
 )";
   std::ofstream(study_path) << "nines-study: 1\ntopology: base.yaml\n";
   EXPECT_TRUE(has_text(test::run_nines_cli("plan " + study_path).stdout_text,
-                       "overloaded when one component is down"));
+                       "overloaded after a failure"));
 }
 
 /// Power cuts are Poisson with mean 2 a year. Their total stays below 17.52 h in 88 % of years.

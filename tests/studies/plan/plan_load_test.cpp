@@ -66,11 +66,11 @@ TEST(PlanLoad, IsCheckedOnEveryRequestPath) {
                                               "  site: {from: users, through: [web, db], workload: "
                                               "{reads: 300/s, writes: 50/s}}\n")),
             "servers = 4");
-  // A load equal to the capacity counts as overload.
+  // A load equal to the capacity fails no request.
   EXPECT_EQ(choice_among("3, 4", shop_yaml(kDatabaseGroup,
                                            "  site: {from: users, through: [web, db], workload: "
                                            "{reads: 250/s, writes: 50/s}}\n")),
-            "servers = 4");
+            "servers = 3");
   // A cache absorbs 90 % of the reads, which leaves 250/s plus the writes.
   EXPECT_EQ(choice_among("2, 3, 4",
                          shop_yaml("  cache: {policy: cache, members: db-*, hit_ratio: 90 %}\n",
@@ -98,12 +98,12 @@ TEST(PlanLoad, IsCheckedOnEveryRequestPath) {
                                   "300/s, writes: 50/s}, profile: {day: {hours: 12:00-18:00, load: "
                                   "100 %}, rest: {hours: 18:00-12:00, load: 20 %}}}\n")),
             "servers = 4");
-  // The load doubles for two days a year. Overload then would limit availability to 99.45 %.
+  // The load doubles for four days a year. Three servers then fail 40/s of 340/s: 99.87 %.
   EXPECT_EQ(choice_among("2, 3, 4",
                          shop_yaml(kDatabaseGroup,
                                    "  site: {from: users, through: [web, db], workload: {reads: "
                                    "120/s, writes: 50/s}, surges: {sale: {when: {at: 100d}, load: "
-                                   "200 %, lasts: 2d}}}\n")),
+                                   "200 %, lasts: 4d}}}\n")),
             "servers = 4");
 }
 
@@ -163,7 +163,7 @@ TEST(PlanLoad, IsCheckedAgainstTheDrainRateOfAQueue) {
 }
 
 /// Each of two servers is down for 5 min every 60 days. That gives 2 * 365 / 60 * 5 min of overload
-/// a year, at 10,000 EUR an hour.
+/// a year, in which 99/s of 199/s fail, at 10,000 EUR for an hour of downtime.
 TEST(PlanLoad, OverloadIsPricedAsDowntime) {
   const StudyAndPlanResult plan = run_plan(
       server_count_factor("2, 3"),
@@ -176,9 +176,9 @@ TEST(PlanLoad, OverloadIsPricedAsDowntime) {
   const DesignAssessment& two_servers = plan.design(1);
   const double overload_h = 2 * 365.0 / 60 * 5 / 60;
   const Estimate& cost = two_servers.estimates.costs->total;
-  EXPECT_NEAR(cost.value, 400 + 10000 * overload_h, 5 * (cost.high - cost.low) / 3.92);
+  EXPECT_NEAR(cost.value, 400 + 10000 * overload_h * 99 / 199, 5 * (cost.high - cost.low) / 3.92);
   EXPECT_LT(cost.high - cost.low, 0.1 * cost.value);
-  EXPECT_EQ(two_servers.overload_cause->failures_to_overload, 1u);
+  EXPECT_TRUE(two_servers.overload_cause->needs_failure);
   // The reported costs add up: a rejected design costs the chosen one's cost plus its extra cost.
   EXPECT_DOUBLE_EQ(two_servers.cost_per_year,
                    plan.design(2).cost_per_year + *two_servers.yearly_cost_above_chosen_design);

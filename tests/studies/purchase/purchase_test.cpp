@@ -269,7 +269,7 @@ TEST(Purchase, SLOW_YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   EXPECT_TRUE(
       has_text(text, "three years is bought up front. For the first year alone, 5 hosts would do"));
   EXPECT_TRUE(has_text(text, "failure of any one of the 7 hosts"));
-  EXPECT_TRUE(has_text(text, "The result also changes with the monthly growth of guests."));
+  EXPECT_TRUE(has_text(text, "The result also changes with the monthly growth of guests"));
 }
 
 TEST(Purchase, PaysForScaledHostsWhenTheyAreFirstNeeded) {
@@ -422,9 +422,11 @@ costs: {lifetime: 5y}
 )");
   ASSERT_EQ(purchase.chosen_index, 2U);  // four servers at the `town` site
   const double host_unavailability = 20 / (8760.0 + 20);
-  const double three_of_four = std::pow(1 - host_unavailability, 4) +
-                               4 * host_unavailability * std::pow(1 - host_unavailability, 3);
-  const double downtime_h = 5 * 8760 * (1 - three_of_four * 8760 / 8762);
+  const double u = host_unavailability;
+  // Two servers fail 40/s of the 140/s, and one fails 90/s.
+  const double failed_share = 6 * std::pow(u * (1 - u), 2) * 40 / 140 +
+                              4 * std::pow(u, 3) * (1 - u) * 90 / 140 + std::pow(u, 4);
+  const double downtime_h = 5 * 8760 * (1 - (1 - failed_share) * 8760 / 8762);
   const LifetimeCosts& costs = purchase.designs[2].costs;
   expect_near_exact(costs.downtime, 900 * downtime_h);
   expect_near_exact(costs.total, 4 * 2500 + 5 * 5000 + 4 * 5 * 200 * (1 - host_unavailability) +

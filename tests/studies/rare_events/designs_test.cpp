@@ -30,7 +30,7 @@ LoadedStudy load_redundant_pairs_study(const std::string& study_keys,
   texts.topology_text =
       "nines: 1\ntypes: {server: {failures: {f: {mttf: 1y, mttr: 1h}}}}\n"
       "components: {users: {kind: client}, \"n-[1..2]\": {kind: node, type: server}}\n"
-      "groups: {g: {policy: active_active, members: n-*}}\n"
+      "groups: {g: {policy: active_active, members: n-*, detection: perfect}}\n"
       "services: {s: {from: users, through: g" +
       service_keys + "}}\n";
   LoadedStudy loaded = load_study(std::move(texts));

@@ -2,6 +2,7 @@
 // mechanism. Failures are frequent in the snapshot topologies, so plain runs are accurate.
 #include <cmath>
 
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/sampling/branches.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -24,7 +25,7 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
   std::string differences;
   const auto runs = static_cast<double>(plain.runs);
   const auto expect_close = [&](const BivariateRunSums& a, const BivariateRunSums& b,
-                                const char* label, double extra_tolerance = 0.0) {
+                                const std::string& label, double extra_tolerance = 0.0) {
     if (std::max(effective_sample_size(a), effective_sample_size(b)) < 50 ||
         effective_sample_size(a) < 20)
       return;
@@ -44,7 +45,8 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
                  "runs with an outage");
     for (const auto& [cause_id, sums] : a.downtime_by_cause) {
       // Plain runs may have observed only the short outages of a cause.
-      expect_close(sums, b.downtime_by_cause[cause_id], "downtime of a cause",
+      expect_close(sums, b.downtime_by_cause[cause_id],
+                   fmt::format("downtime of cause {} of service {}", cause_id, s),
                    sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s : 0.0);
     }
     const std::string service_hours_key(kAvailabilityInServiceHours.key);
@@ -60,9 +62,12 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
                  "data losses");
   }
   auto& violations = branches.services.front().extra_measure_sums[kFirstViolationsKey];
-  expect_close(sums_of_ones(plain.runs_missing_availability_slo), violations[0],
-               "missed availability");
-  expect_close(sums_of_ones(plain.runs_missing_rto), violations[1], "missed rto");
+  // Only plain runs judge partial outages.
+  if (std::ranges::none_of(plain.services, &ServiceSummary::has_partial_downtime)) {
+    expect_close(sums_of_ones(plain.runs_missing_availability_slo), violations[0],
+                 "missed availability");
+    expect_close(sums_of_ones(plain.runs_missing_rto), violations[1], "missed rto");
+  }
   expect_close(sums_of_ones(plain.runs_missing_rpo_writes), violations[2], "missed rpo");
   expect_close(sums_of_ones(plain.runs_missing_rpo_time), violations[3], "missed rpo_time");
   return differences;

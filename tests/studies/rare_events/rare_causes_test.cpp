@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "studies/assessment/unseen_causes.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/plan/plan.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "models/measures/summary_bytes.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/estimates/combine.hpp"

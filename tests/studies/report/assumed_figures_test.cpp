@@ -3,7 +3,7 @@
 #include <iostream>
 
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/models/generated/topology_generator.hpp"

@@ -7,7 +7,9 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "models/measures/failed_share.hpp"
 #include "studies/estimate/failure_trial.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
@@ -57,10 +59,11 @@ class NoRepairHook final : public DrawHook {
 };
 
 /// Fails `modes` permanently, and returns for each top-level service whether it is down at any time
-/// in the fifth week. If `modes` is empty, nothing fails.
+/// in the fifth week, or with `counts_partial` has a lasting partial outage. If `modes` is empty,
+/// nothing fails.
 std::vector<bool> services_down_after_permanent_failure(const System& system,
                                                         const std::vector<FailureModeId>& modes,
-                                                        std::uint32_t run) {
+                                                        std::uint32_t run, bool counts_partial) {
   constexpr double kDay_s = 86400.0;
   NoRepairHook hook(*system.model, modes);
   Simulator simulator(*system.model, {.failure_acceleration = 1e-200});
@@ -70,13 +73,21 @@ std::vector<bool> services_down_after_permanent_failure(const System& system,
     simulator.set_remaining_time(EventSourceId(m), HUGE_VAL);
   for (const FailureModeId mode : modes) simulator.inject_failure(mode);
   std::vector<bool> down;
+  std::vector<ImpairmentClock> clocks;
   for (bool is_running = true; is_running;) {
     const bool is_late = simulator.next_event_time_s() > 28 * kDay_s;
     std::size_t top_level_count = 0;
     for (const CompiledService& service : system.services) {
       if (service.parent_service_index) continue;
       down.resize(std::max(down.size(), ++top_level_count));
-      if (is_late && !simulator.value(service.available)) down[top_level_count - 1] = true;
+      clocks.resize(down.size());
+      ImpairmentClock& clock = clocks[top_level_count - 1];
+      clock.update(simulator.current_state().now_s,
+                   counts_partial && is_impaired(service, simulator));
+      const bool lasts =
+          clock.since_s() && simulator.next_event_time_s() - *clock.since_s() > kLastingOutage_s;
+      if (is_late && (lasts || !simulator.value(service.available)))
+        down[top_level_count - 1] = true;
     }
     is_running = simulator.process_next_instant(35 * kDay_s);
   }
@@ -113,21 +124,29 @@ std::vector<std::vector<FailureModeId>> failure_scenarios(const Topology& topolo
 void confirm_spofs_by_simulation(const LazilyCompiledTopology& topology,
                                  const std::vector<NameSet>& reported) {
   constexpr std::uint32_t kRuns = 6;
+  // With autoscaling, an overload also depends on the hour of the failure, which is not searched.
+  const bool counts_partial = std::ranges::none_of(topology.groups, [](const TopologyGroup& group) {
+    return static_cast<bool>(group.spec.scaling);
+  });
   const auto system = compile(topology, DistributionForm::as_written, AddManualFaultMode::yes);
   const std::vector<bool> down_without_failure =
-      services_down_after_permanent_failure(*system, {}, 0);
+      services_down_after_permanent_failure(*system, {}, 0, counts_partial);
   for (const BasicEvent& element : spof_candidates(topology)) {
     std::vector<std::uint32_t> max_runs_down(reported.size());
     for (const std::vector<FailureModeId>& modes : failure_scenarios(topology, *system, element)) {
       std::vector<std::uint32_t> runs_down(reported.size());
       for (std::uint32_t run = 0; run < kRuns; ++run) {
-        const std::vector<bool> down = services_down_after_permanent_failure(*system, modes, run);
+        const std::vector<bool> down =
+            services_down_after_permanent_failure(*system, modes, run, counts_partial);
         for (std::size_t s = 0; s < down.size(); ++s)
           max_runs_down[s] = std::max(max_runs_down[s], runs_down[s] += down[s] ? 1 : 0);
       }
     }
     for (std::size_t s = 0; s < reported.size(); ++s) {
       if (down_without_failure[s]) continue;
+      if (!counts_partial && max_runs_down[s] == 0 &&
+          std::ranges::any_of(system->services, &CompiledService::counts_partial_outages))
+        continue;
       EXPECT_EQ(reported[s].contains(element.name), max_runs_down[s] > 0)
           << element.name << " for " << topology.services[s].name << ", down in "
           << max_runs_down[s];

@@ -63,7 +63,7 @@ TEST(ReviewCommand, WritesMarkdownInKorean) {
   const CommandResult review =
       run_nines_cli("review --markdown --language ko " + folder / "keepalived.conf");
   EXPECT_EQ(review.exit_code, 0) << review.stderr_text;
-  EXPECT_TRUE(review.stdout_text.starts_with("### nines review\n\n**shop의 요청 실패는"))
+  EXPECT_TRUE(review.stdout_text.starts_with("### nines review\n\n**shop의 중단 시간은"))
       << review.stdout_text;
 }
 

@@ -153,14 +153,14 @@ TEST(Review, RanksChangesByWhatEachSavesAlone) {
     expect_minutes(review.changes[i].saved_s[0], saved_min);
   }
   expect_phrases(plain_text(review, imported),
-                 {"shop fails requests for 22", "a year; with these two changes, 3",
+                 {"shop is down for 22", "a year; with these two changes, 3",
                   " min  shop.conf:7  cache is weak\n", "write     `fast-cache`\n",
                   "rests on  a guess: one crash\n",
                   "second-mail (mail): 2 min; third-web (web): ", "slow-db (db): 30 min more"});
   Review translatable = review;
   for (auto& reviewed : translatable.changes) reviewed.change.finding = "the client";
   expect_phrases(plain_text(translatable, imported, Language::korean),
-                 {"요청 실패는 연간 22", "클라이언트"});
+                 {"중단 시간은 연간 22", "클라이언트"});
 }
 
 TEST(Review, AdvisesOnlyTheBetterOfTwoCuresForOneCause) {

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "studies/estimate/period.hpp"
 #include "studies/run/compare.hpp"
 #include "tests/support/support.hpp"
 #include "tests/support/test_size.hpp"

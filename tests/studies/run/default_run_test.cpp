@@ -180,7 +180,7 @@ domains: {mains: {failures: {cut: {mttf: 100h, mttr: 1h}, fire: {mttf: 300y, mtt
 alerts: {down: {watches: a-*, calls: ops, lookback: 15min}}
 )");
   EXPECT_EQ(result.exit_code, 0);
-  for (const char* text : {"simulated years, with", "too few samples of mains fire", "--precision"})
+  for (const char* text : {"simulated years, with", "(mains fire) may be missing", "--precision"})
     EXPECT_NE(result.stdout_text.find(text), std::string::npos) << result.stdout_text;
 }
 

@@ -3,6 +3,7 @@
 
 #include "studies/estimate/failure_trial.hpp"
 #include "studies/estimate/objectives.hpp"
+#include "studies/estimate/period.hpp"
 #include "tests/studies/run/large_models.hpp"
 
 namespace nines::test::large_model_test {
@@ -24,7 +25,11 @@ groups:
   data: {policy: active_active, members: store}
 services: {site: {from: users, through: [web, data], workload: {reads: 1000/s}}}
 )");
-  EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 181 * 60.0 / 100, 10.0);
+  const ServiceEstimates& site = result.estimates.services[0];
+  EXPECT_NEAR(site.full_outage_per_year_s->value, 181 * 60.0 / 100, 10.0);
+  // Each crash fails a hundredth of the requests until the health check sees it, after 5 s.
+  EXPECT_NEAR(site.downtime_per_year_s.value - site.full_outage_per_year_s->value, 365.0 / 30 * 5,
+              2.0);
 }
 
 /// Returns a topology whose service needs `pool`, which is a group of `servers`.
@@ -136,7 +141,7 @@ TEST(LargeModel, EstimatesAMinorCauseThatNoRunSees) {
   const ChainOfTiers chain{.gateway_failures_per_year = 1e-4, .gateway_repair_s = 24 * kHour_s};
   const CampaignResult result = simulate_by_default(chain.yaml());
   expect_agrees(failed_share_of(result), chain.failed_share(), "failed requests");
-  EXPECT_NEAR(result.estimates.services[0].downtime_per_year_s.value, 1e-4 * 24 * kHour_s, 2.0);
+  EXPECT_NEAR(result.estimates.services[0].full_outage_per_year_s->value, 1e-4 * 24 * kHour_s, 2.0);
 }
 
 TEST(LargeModel, SamplesADisasterThatDoublesItsAnswer) {

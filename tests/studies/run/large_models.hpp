@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/support/support.hpp"
 

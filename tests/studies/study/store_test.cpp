@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "models/measures/summary_bytes.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/study/merge.hpp"
 #include "studies/study/runner.hpp"

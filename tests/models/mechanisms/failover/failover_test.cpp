@@ -560,7 +560,7 @@ TEST(ManualFailover, IsCancelledByRecoveryInActiveStandbyButNotActiveActive) {
             "faults: [{at: 100s, component: l-1, effect: silent, for: 1min}]\n",
         fixed_runs(4 * kHour_s, 1));
     EXPECT_NEAR(result.summary().downtime_and_outage_sums.x,
-                policy == "active_active" ? 7200.0 : 60.0, 1e-6)
+                policy == "active_active" ? 10.0 / 2 + 7200.0 : 60.0, 1e-6)
         << policy;
   }
 }

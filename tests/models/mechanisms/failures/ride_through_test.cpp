@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "engine/solve/explore.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/estimate/single_failures.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/run/simulate.hpp"

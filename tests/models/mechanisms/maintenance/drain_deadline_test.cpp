@@ -153,7 +153,7 @@ TEST(SpotInterruption, TakesAllSelectedMembersAtOnceEvenIfOthersAreDown) {
   const std::string yaml =
       spot_pool_yaml("when: {at: 1h}, members: 75 %, deadline: {notice: 30s}, takes: 100s",
                      "detection: perfect", "faults: [{of: w-4, at: 50min, for: 1h}]");
-  EXPECT_NEAR(downtime_s(yaml), 70.0, 1e-9);
+  EXPECT_NEAR(one_run(yaml).outage_sums(kFullOutages).x, 70.0, 1e-9);
 }
 
 TEST(SpotInterruption, DrainsAHostAtTheNoticeAndDeletesItsPodsAtTheDeadline) {

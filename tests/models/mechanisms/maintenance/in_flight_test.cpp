@@ -120,11 +120,12 @@ maintenance: {m: {of: h-1, when: {at: 1h}, takes: 1min, grace: 30s, request_dura
   EXPECT_EQ(failed_requests(yaml, 1), 0.0);
 }
 
-TEST(RequestsInFlight, AreAttributedToTheMaintenanceAndAreNoDowntime) {
+TEST(RequestsInFlight, AreDowntimeOfTheMaintenanceButNoOutage) {
   const SimulatedTopology result =
       run_topology(restarted_servers_yaml("request_duration: 1h"), fixed_runs(6 * kHour_s, 1));
   EXPECT_EQ(result.summary().downtime_and_outage_sums.y, 0.0);
-  EXPECT_TRUE(failed_requests_dominate(result.service()));
+  EXPECT_NEAR(result.service().unavailability.value,
+              failed_request_share(result.service()).value_or(Estimate{}).value, 1e-12);
   ASSERT_EQ(result.service().failed_requests_by_cause.size(), 1U);
   EXPECT_DOUBLE_EQ(result.service().failed_requests_by_cause[0].share.value, 1.0);
 }

@@ -222,13 +222,14 @@ TEST(BadRelease, IsRolledBackAfterTheConfiguredNumberOfFailedChecks) {
   EXPECT_NEAR(outage_min(5, "90s"), 0.1 * (5 + 2), 1e-9);  // failed checks halt the rollout
 }
 
-/// A release that fails 20 % of requests causes no downtime, but is still reported as their cause.
+/// A release that fails 20 % of requests causes no full outage, and is reported as their cause.
 TEST(BadRelease, IsReportedAsTheCauseOfItsFailedRequests) {
   const SimulatedTopology result =
       run_topology(deployment_yaml(4, std::string(kInstantRolloutKeys) +
                                           "bad: {share: 100 %, fails: 20 %, noticed: 30min}"),
                    fixed_runs(kHorizon_s, 64));
-  EXPECT_TRUE(result.service().no_downtime_seen);
+  EXPECT_EQ(result.service().outages_per_year.value, 0.0);
+  EXPECT_NEAR(minutes_per_run(result.service().downtime_per_year_s), 0.2 * 30, 1e-9);
   ASSERT_EQ(result.service().failed_requests_by_cause.size(), 1U);
   EXPECT_EQ(key_of(result.service().failed_requests_by_cause[0].causes.front()), "work/release");
   EXPECT_NEAR(result.service().failed_requests_by_cause[0].share.value, 1.0, 1e-12);
@@ -286,7 +287,7 @@ TEST(BadRelease, IsNotDetectedByHealthChecks) {
                       ", detection: {health_check: {interval: 2s}}"),
       fixed_runs(kHorizon_s, 64));
   // All pods have the bad version after two rounds of 1 min, plus their first health checks.
-  EXPECT_NEAR(minutes_per_run(rolling_result.service().downtime_per_year_s), 29, 0.2);
+  EXPECT_NEAR(minutes_per_run(*rolling_result.service().full_outage_per_year_s), 29, 0.2);
 }
 
 /// Cloudflare, 2 July 2019: 80 % of the traffic was lost for 27 min, until the rollback.

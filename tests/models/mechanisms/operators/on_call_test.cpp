@@ -203,7 +203,7 @@ TEST(Alerts, FireOnUtilisationLatencyAndErrorRate) {
             rule + "}}\n",
         fixed_runs(kYear_s, 200));
     return std::pair(result.service().failed_requests_per_year->value,
-                     result.service().unavailability.value);
+                     result.service().full_outage_per_year_s->value / kYear_s);
   };
   const double failed_requests_per_h = 50 * 3600;  // with only one member up
   const double failed_per_year_if_undetected = 365.25 / 25 * failed_requests_per_h;

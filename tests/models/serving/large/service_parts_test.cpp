@@ -24,8 +24,7 @@ namespace {
 constexpr std::size_t kNeverSplit = std::numeric_limits<std::size_t>::max();
 
 std::unique_ptr<System> compile_with(const Topology& topology, LargeNetworkThresholds thresholds) {
-  return compile(topology, DistributionForm::as_written, AddManualFaultMode::no, thresholds,
-                 OverloadEffect::is_downtime);
+  return compile(topology, DistributionForm::as_written, AddManualFaultMode::no, thresholds);
 }
 
 /// Records, at each instant, all that reactions and observers can learn from the services.

@@ -172,7 +172,7 @@ class ServingGraphGenerator {
     ServingGraph::Service& service = graph_.services.emplace_back();
     service.routes = {0};
     service.is_read = {1};
-    service.has_load = service.tracks_active_members = service.counts_overload_as_downtime = true;
+    service.has_load = service.tracks_active_members = true;
     service.min_served_share = 0.8765;
     graph_.routes.push_back(route);
     const int first = route.steps.front().groups.front();

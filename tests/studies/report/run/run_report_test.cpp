@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "tests/studies/report/purchase/report_text.hpp"
 
@@ -107,7 +108,7 @@ std::set<std::string> english_words_in_korean_report(std::string html) {
   return words;
 }
 
-TEST(RunReport, OfAnImportNamesItsDefaultsAndItsFailedRequests) {
+TEST(RunReport, OfAnImportNamesItsDefaults) {
   const std::string html =
       report_of_run(R"(nines: 1
 components:
@@ -119,7 +120,6 @@ services: {shop: {from: users, through: web, workload: {reads: 40/s}}}
                     {.has_charts = false, .import_summary = ImportSummary{{"two <b>servers", ""}}});
   EXPECT_TRUE(has_text(first_page_as_text(html), "Imported, with default failure rates"));
   EXPECT_TRUE(has_text(html, "two &lt;b&gt;servers"));
-  EXPECT_TRUE(has_text(html, "Failed requests, as downtime a year"));
 }
 
 TEST(RunReport, HasTheFirstPageAndAssumptionsOfAPurchaseReportAndAllCharts) {

@@ -166,7 +166,7 @@ services: {{s: {{through: pump}}}}
 }
 
 TEST(Spares, RunOutAsThePoissonDistributionSays) {
-  const auto service = json_of("run", pump_with_spares("never"))["services"]["s"];
+  const auto service = json_of("run", pump_with_spares("never"), "--horizon 1y")["services"]["s"];
   expect_estimate(service["stockout_probability"], 1.0 - 5.0 * std::exp(-2.0));  // 3 or more
   EXPECT_TRUE(has(summary_of(pump_with_spares("never")), "Spares        run out within"));
 }

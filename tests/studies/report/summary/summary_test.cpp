@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "studies/estimate/failed_requests.hpp"
+#include "studies/estimate/period.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/uncertainty/uncertainty.hpp"
 
@@ -86,15 +86,12 @@ SummaryOptions import_options(Language language = Language::english) {
           .import_arguments = "shop.yaml --nodes 3"};
 }
 
-TEST(SummaryHeadline, GivesFailedRequestsAsTimeIfTheyExceedTheDowntime) {
+TEST(SummaryHeadline, CountsPartialOutagesByTheirShareOfRequests) {
   const SummarisedRun run(pods_behind_gateway_yaml("292.2h"), 512);  // down 30 min a year
   EXPECT_NEAR(failed_request_time_per_year_s(run.service()).value, 50 * 60.0, 90.0);
   const std::string text = run.text();
-  EXPECT_TRUE(matches(text, R"(^Requests: 0\.009\d % fail, 4\.0 nines: like (49|50|51)[.\d]* )"
-                            R"(min of downtime a year \(95 % CI [.\d]+ to [.\d]+ min\)\n)"));
-  EXPECT_TRUE(
-      matches(text, R"(Full outages: (29|30|31)[.\d]* min .*; partial outages (39|40|41) min)"));
-  EXPECT_TRUE(matches(text, R"(\(gateway-1\) (59|60|61) % of failed requests, hangs of pods)"));
+  EXPECT_TRUE(matches(text, R"(\nDowntime: (49|50|51)[.\d]* min .*, (39|40|41) % of it partial)"));
+  EXPECT_TRUE(matches(text, R"(\(gateway-1\) (29|30|31) min \((59|60|61) %\), hangs of pods)"));
 }
 
 TEST(SummaryHeadline, LeadsWithAvailabilityIfTheDowntimeExplainsTheFailedRequests) {
@@ -113,7 +110,7 @@ TEST(SummaryHeadline, GivesTheInputUncertaintyOfTheFailedRequests) {
   EXPECT_NEAR(std::log(share.p05 * kYear_s / 60.0), std::log(10.0 + 20.0 / factor), 0.15);
   const std::string text = run.text();
   EXPECT_TRUE(
-      matches(text, R"(\nRequests: with input uncertainty: [12]\d min to [56]\d min a year)"));
+      matches(text, R"(\nDowntime: with input uncertainty: [12]\d min to [56]\d min a year)"));
   EXPECT_TRUE(matches(text, "comes mainly from the failure rate of pod[^ ]* hang\n"));
 }
 
@@ -175,7 +172,7 @@ services:
 )",
                           16);
   EXPECT_TRUE(matches(run.text(),
-                      "^Service: my-release-monitoring-graphs\nRequests: [^]*\n"
+                      "^Service: my-release-monitoring-graphs\nAvailability: [^]*\n"
                       "Service: my-release-monitoring-alerts\nAvailability: "));
 }
 
@@ -187,10 +184,9 @@ TEST(SummaryOfAnImport, SaysWhatWasReadAndWhoseFailureRatesItUses) {
   const std::string text = run.text(import_options());
   EXPECT_TRUE(matches(text,
                       "^Read: 2 workloads\nAssumed: 3 nodes\n"
-                      R"(Not read: a \(no Service\); b \(a Job\)\nRequests: 0\.02\d % fail)"));
-  EXPECT_TRUE(matches(text, R"(\nOutages: 1[012]0 times a year; last \d+ s on average)"));
-  EXPECT_TRUE(
-      matches(text, R"(Causes: crash failures .* of failed requests, .*maintenance \(upgrade\) )"));
+                      R"(Not read: a \(no Service\); b \(a Job\)\nAvailability: 99\.97)"));
+  EXPECT_TRUE(matches(text, R"(\nFull outages: 1[012]0 times a year; last \d+ s on average)"));
+  EXPECT_TRUE(matches(text, R"(Causes: crash failures .*, maintenance \(upgrade\) )"));
   EXPECT_TRUE(matches(text, "Not modelled: .*overload, deployments, human error\n"));
   EXPECT_TRUE(matches(text, "Inputs: failure rates and repair times are defaults of nines"));
   EXPECT_TRUE(matches(text, "Next: `nines review shop.yaml --nodes 3` .*\nNext: `nines import`"));
