@@ -44,10 +44,12 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
     expect_close(sums_of_ones(a.runs_with_outage), b.extra_measure_sums[kFirstOutagesKey][0],
                  "runs with an outage");
     for (const auto& [cause_id, sums] : a.downtime_by_cause) {
-      // Plain runs may have observed only the short outages of a cause.
+      // Plain runs may have observed only the short outages of a cause. The heaviest branch goes
+      // to one of several equal causes, and the variance of the others does not show it.
       expect_close(sums, b.downtime_by_cause[cause_id],
                    fmt::format("downtime of cause {} of service {}", cause_id, s),
-                   sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s : 0.0);
+                   sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s
+                                                            : b.downtime_and_outage_sums.max_x);
     }
     const std::string service_hours_key(kAvailabilityInServiceHours.key);
     if (a.extra_measure_sums.contains(service_hours_key)) {
