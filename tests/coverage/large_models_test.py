@@ -188,8 +188,9 @@ def simulate(program, text, *options):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(text)
         file.flush()
-        return json.loads(subprocess.run([program, "run", file.name, "--json", "--threads=1", "--horizon=1y",
-                                          *options], stdout=subprocess.PIPE, check=True).stdout)
+        return json.loads(subprocess.run([program, "run", file.name, "--json", "--threads=1",
+                                          "--horizon=1y", *options],
+                                         stdout=subprocess.PIPE, check=True).stdout)
 
 
 def judge(program, design, size, seed, design_seed=None):

@@ -71,7 +71,8 @@ UNMET = {
     "ransomware": (WIPED, {"rto_s": "event"}),
     "many long repairs": (server("mttf: 30d, mttr: 1h", "rto: 3h"), {"rto_s": "share"}),
     "durability": (database("durability: 99 %"), {"durability": "mean"}),
-    "SPOF": (server("mttf: 9y, mttr: 1h", "no_spof: true, availability: 99 %"), {"no_spof": "rule"}),
+    "SPOF": (server("mttf: 9y, mttr: 1h", "no_spof: true, availability: 99 %"),
+             {"no_spof": "rule"}),
     "mean and windows": (server("mttf: 60d, mttr: 3h", "availability: 99.9 %, window: 30d"),
                          {"availability": "mean"}),
     "scripted fault": (server("mttf: 9y, mttr: 1s", "rto: 10min")

@@ -220,7 +220,8 @@ class Impact(Case):
         self.assert_near(site["downtime_per_year_s"], 0.2 * YEAR_S / (30 * 24 + 1))
 
     def test_is_refused_where_no_request_arrives(self):
-        self.nines("run", [self.PARTS + "services: {site: {through: app, depends_on: db}}"], exit_code=3)
+        text = self.PARTS + "services: {site: {through: app, depends_on: db}}"
+        self.nines("run", [text], exit_code=3)
 
 
 class LastingOverload(Case):
