@@ -43,9 +43,10 @@ void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
   }
   if (failed_per_s > 0) {
     requests.failed += failed_per_s * elapsed_s;
-    for (const FailedShare::Part& part : breakdown.failed_share.parts())
+    for (const FailedShare::Part& part : breakdown.failed_share.parts()) {
       breakdown.failed_requests_by_cause[part.root_fault] +=
           part.share * rates.offered_per_s * elapsed_s;
+    }
     if (rates.available > 0) requests.degraded_s += elapsed_s;
   }
   if (std::isinf(rates.mean_response_s)) {

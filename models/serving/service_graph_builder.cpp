@@ -373,9 +373,10 @@ int ServingGraphBuilder::add_vertex(const CompiledComponent* component) {
       vertex.degradation_signals.emplace_back(size.has_old_capacity, size.capacity_factor);
   }
   for (const CompiledFailureMode& mode : component->failure_modes) {
-    if (mode.error_share > 0)
+    if (mode.error_share > 0) {
       vertex.error_shares.emplace_back(input_bit(model_.not_failed_signal(mode.id)),
                                        mode.error_share);
+    }
   }
   for (const CompiledComponent::BadReleaseErrors& errors : component->bad_release_errors) {
     if (errors.error_share > 0)

@@ -164,9 +164,10 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
   campaign.checks_assumptions = true;
-  if (options.has_check() && options.required_share != kFlagWithoutValue)
+  if (options.has_check() && options.required_share != kFlagWithoutValue) {
     campaign.measure_options.objectives.require_share(
         parse_fraction_option("--check", options.required_share));
+  }
   campaign.interrupted = &interrupt_flag();
   if (!options.run_ending_event.empty()) {
     if (options.run_ending_event != "first-outage") {

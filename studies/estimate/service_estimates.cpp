@@ -223,9 +223,10 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   if (out.until_first_outage) return out;
 
   add_downtime_estimates(system, summary, service, confidence, span_s, per_year, out);
-  if (compiled.counts_partial_outages)
+  if (compiled.counts_partial_outages) {
     out.full_outage_per_year_s =
         scaled(full_outage_s(system, summary, service, confidence), per_year);
+  }
   estimate_years(system, campaign, summary, service, out);
 
   const Estimate outages = mean_outages_per_run(summary, service, confidence);

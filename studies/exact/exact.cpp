@@ -70,9 +70,10 @@ void RequestMetricsAccumulator::add_in_flight_failures(const CompiledService& se
 
 void RequestMetricsAccumulator::add_to(const CompiledService& service, ExactService& out) const {
   out.counts_partial_outages = service.counts_partial_outages;
-  if (service.counts_partial_outages)
+  if (service.counts_partial_outages) {
     out.unavailability =
         std::min(1.0, out.unavailability + partial_unavailability_ + in_flight_share());
+  }
   if (!service.has_workload) return;
   ExactService::LoadMetrics& result = out.load.emplace(sums_);
   result.failed_requests_per_s = std::min(result.failed_requests_per_s, offered_per_s_);

@@ -201,10 +201,11 @@ bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
 void PlanScheduler::decide_feasibility(DesignState& design) {
   const auto decides = [&](const std::vector<LimitedFigure>& figures) {
     const auto worst = std::ranges::max_element(figures, {}, &LimitedFigure::verdict);
-    if (worst == figures.end() || worst->verdict() == Verdict::met)
+    if (worst == figures.end() || worst->verdict() == Verdict::met) {
       design.status = DesignStatus::feasible;
-    else if (worst->verdict() == Verdict::missed)
+    } else if (worst->verdict() == Verdict::missed) {
       design.mark_infeasible(worst->objective);
+    }
     return design.status != DesignStatus::undecided;
   };
   const auto figures_at = [&](double error_probability) {

@@ -75,9 +75,10 @@ std::vector<EstimateWithBound> bounded_estimates(const MeasureBound& bound, cons
   std::vector<EstimateWithBound> found;
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     const CompiledService& service = system.services[s];
-    if (!service.parent_service_index && has_measure(system, service, *measure))
+    if (!service.parent_service_index && has_measure(system, service, *measure)) {
       found.push_back(
           {&bound.for_service(service.name), compared_estimate(estimates, s, *measure)});
+    }
   }
   return found;
 }

@@ -92,9 +92,10 @@ void FailedRequestAttribution::time_impairment(FailingRequests& load, double t_s
                                                bool is_impaired) {
   const std::optional<double> length_s = load.impairment.update(t_s, is_impaired);
   if (length_s && counting_.sampling_weight > 0 &&
-      load.counted.largest_cause() != kNone<EventSourceId>)
+      load.counted.largest_cause() != kNone<EventSourceId>) {
     record_incident(load, load.counted.largest_cause(),
                     IncidentRecord::Quantity::partial_outage_length, *length_s);
+  }
 }
 
 void FailedRequestAttribution::on_run_begin() {

@@ -355,9 +355,10 @@ void combine_estimators(const System& system, const Campaign& campaign,
   const Estimates chosen = combined;
   for (const RelatedMetrics* related : agreeing)
     prefer_spliced_estimates(outcome, campaign.confidence, *related, separate, chosen, combined);
-  for (std::size_t s = 0; s < combined.services.size(); ++s)
+  for (std::size_t s = 0; s < combined.services.size(); ++s) {
     choose_full_outages(separate.plain.services[s], separate.from_rare_events.services[s],
                         combined.services[s]);
+  }
   combined.has_missed_impacts = true;
   for (const RelatedMetrics& related : all) {
     for (const DowntimeOrLossMetric& metric : related) {

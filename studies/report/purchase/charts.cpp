@@ -338,9 +338,10 @@ PageBlock downtime_by_cause_chart(const PurchaseReportFormatter& p) {
   if (!p.is_single_design()) notes.push_back(p.as_sentence_start(p.design_name(*p.best_design())));
   if (p.counts_service_hours()) notes.push_back(p.i18n("Counting all hours"));
   const Assessment& estimates = p.best_design()->assessment.estimates;
-  if (!causes.empty())
+  if (!causes.empty()) {
     add_downtimes(p.i18n, estimates.services[reported_service_index(p.purchase, estimates)],
                   causes);
+  }
   return share_bars_chart(p.i18n, p.i18n("Downtime by cause"), join(notes, ". "), causes);
 }
 

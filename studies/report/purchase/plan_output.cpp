@@ -115,10 +115,11 @@ std::string missed_objective_text(const DesignAssessment& d) {
   for (const ObjectiveResult& o : d.objectives) {
     if (o.measure != d.missed_objective) continue;
     for (const ObjectiveEstimate& missed : d.estimates.objectives) {
-      if (key_of(missed.kind) == o.measure && judge(missed) == VerdictReason::event)
+      if (key_of(missed.kind) == o.measure && judge(missed) == VerdictReason::event) {
         return fmt::format(
             "misses {} on {}", objective,
             incident_label(Localiser(Language::english), *missed.event_verdict->worst));
+      }
     }
     if (o.required_share > 0)
       return fmt::format("misses {} in {}", objective, periods_text(o, 1.0 - o.share_met()->value));
@@ -321,9 +322,10 @@ std::string chosen_design_text(const Study& study, const PlanResult& result,
             : format_percent_digits(met->value, 0.5 * (met->high - met->low)) + " % of years");
   }
   for (const ObjectiveResult& o : chosen.objectives) {
-    if (o.required_share > 0)
+    if (o.required_share > 0) {
       out += fmt::format("  the {} objective is met in {}\n", objective_display_name(o.measure),
                          periods_text(o, o.share_met()->value));
+    }
   }
   return out;
 }

@@ -80,10 +80,11 @@ std::string objective_details_text(const RunReportData& report, const ObjectiveE
   const Verdict verdict = verdict_of(o);
   std::string out = labelled_line(objective_kind_label(o), objective_requirement_text(o));
   std::istringstream rows(wrap_text(text, 76, "  "));
-  for (std::string row; std::getline(rows, row);)
+  for (std::string row; std::getline(rows, row);) {
     out += labelled_line("", verdict == Verdict::met      ? style.good(row)
                              : verdict == Verdict::missed ? style.bad(row)
                                                           : style.warning(row));
+  }
   if (o.kind == ObjectiveKind::durability || o.has_assumed_outage_length) return out;
   if (!o.error_budget) out += labelled_line("", objective_frequency_text(o, period, style));
   if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);

@@ -187,9 +187,10 @@ Json objective_estimate_json(const ObjectiveEstimate& o) {
   if (o.first_missed_year) objective["first_missed_year"] = *o.first_missed_year;
   if (o.error_budget) objective["error_budget"] = error_budget_json(o);
   add_verdict_json(objective, judge(o));
-  if (o.event_verdict && o.event_verdict->worst)
+  if (o.event_verdict && o.event_verdict->worst) {
     objective["worst_event"] =
         incident_label(Localiser(Language::english), *o.event_verdict->worst);
+  }
   return objective;
 }
 

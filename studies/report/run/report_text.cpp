@@ -106,9 +106,10 @@ std::string cause_breakdowns_text(const ServiceEstimates& s, const AnsiStyle& st
   add("downtime by incident phase", "  stage of the incident response", phases);
   add("downtime by trigger", "  the event that caused it", s.downtime_by_cause);
   add("downtime by cut set", "  what kept the service down", s.downtime_by_cut_set);
-  if (failed_requests_exceed_downtime(s))
+  if (failed_requests_exceed_downtime(s)) {
     append_cause_bars(out, style.heading("failed requests by cause", ""),
                       s.failed_requests_by_cause, 0.0, width, style);
+  }
   return out;
 }
 
@@ -294,9 +295,10 @@ std::string downtime_text(const RunReportData& report, const ServiceEstimates& s
     out += labelled_line(fmt::format("in year {}", year + 1),
                          style.estimate_text(s.years[year].downtime_s, format_duration, ""));
   }
-  if (partial_share_of(s) > 0)
+  if (partial_share_of(s) > 0) {
     out += labelled_line("in full outages",
                          style.estimate_text(*s.full_outage_per_year_s, format_duration, period));
+  }
   out += labelled_line("outages", style.estimate_text(s.outages_per_year, format_number, period));
   if (s.outage_duration_s) {
     out += labelled_line("outage duration",

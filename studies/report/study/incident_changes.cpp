@@ -65,9 +65,10 @@ std::vector<ComparedSubject> permanent_losses_and_objectives(const Comparison& c
       add(objective_label(i18n, o) + (names_service ? " of " + o.subject : ""), design,
           verdict_text(i18n, design.estimates, o));
     }
-    for (const RuleVerdict& rule : design.estimates.rules)
+    for (const RuleVerdict& rule : design.estimates.rules) {
       add(i18n(rule.name), design,
           rule.is_met ? i18n("met") : i18n("MISSED: {}", i18n(rule.finding)));
+    }
   }
   return subjects;
 }

@@ -116,12 +116,14 @@ std::vector<CheckFinding> find_worse_verdicts(const ComparedDesign& baseline,
         {"objective:" + now.key, fmt::format("in {}, {} is {}", markdown_code_span(design.name),
                                              label, markdown_code_span(text))});
   };
-  for (const ObjectiveEstimate* const o : unmet_objectives(design.estimates))
+  for (const ObjectiveEstimate* const o : unmet_objectives(design.estimates)) {
     add({key_with_subject(*o), judge(*o)}, objective_label(english, *o),
         verdict_text(english, design.estimates, *o));
-  for (const RuleVerdict& rule : design.estimates.rules)
+  }
+  for (const RuleVerdict& rule : design.estimates.rules) {
     add({key_of(rule.rule), rule.reason()}, english(rule.name),
         english("MISSED: {}", english(rule.finding)));
+  }
   return found;
 }
 

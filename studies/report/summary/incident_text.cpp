@@ -165,9 +165,10 @@ std::string event_harm_text(const Localiser& i18n, const EventVerdict& verdict) 
     const std::string typical = incident_time_text(i18n, time_s.typical);
     return is_rpo ? i18n("loses the last {}", typical) : i18n("down for {}", typical);
   }
-  if (misses.mean_s > 0)
+  if (misses.mean_s > 0) {
     return i18n(is_rpo ? "those lose the last {} on average" : "those last {} on average",
                 incident_time_text(i18n, misses.mean_s));
+  }
   const std::string bad = incident_time_text(i18n, time_s.bad);
   return is_rpo ? i18n("1 in 10 loses {} or more", bad) : i18n("1 in 10 lasts {} or more", bad);
 }

@@ -33,7 +33,7 @@ std::string input_uncertainty_note(const SummaryContext& context, const Objectiv
 
 /// Returns the verdict and its reason. That on the durability also gives its figure.
 std::string verdict_and_figure(const SummaryContext& context, const ObjectiveEstimate& o) {
-  const std::string text = verdict_text(context.i18n, context.report.estimates, o);
+  std::string text = verdict_text(context.i18n, context.report.estimates, o);
   const ServiceEstimates* const service = least_durable_service(context.estimates);
   if (o.kind != ObjectiveKind::durability || service == nullptr) return text;
   return text + "; " + permanent_loss_sentence(context, *service);
