@@ -190,10 +190,12 @@ void add_downtime_estimates(const System& system, const RunsSummary& summary,
   out.worst_run_downtime_per_year_s = service.downtime_per_run_s.max_value() * per_year;
 }
 
-Estimate full_outage_s(const System& system, const RunsSummary& summary,
-                       const ServiceSummary& service, double confidence) {
-  return mean_downtime_per_run_s(system, summary, service, service.outage_sums(kFullOutages),
-                                 confidence);
+void add_full_outage_time(const System& system, const RunsSummary& summary,
+                          const ServiceSummary& service, double confidence, double per_year,
+                          ServiceEstimates& out) {
+  const BivariateRunSums sums = service.outage_sums(kFullOutages);
+  out.full_outage_per_year_s =
+      scaled(mean_downtime_per_run_s(system, summary, service, sums, confidence), per_year);
 }
 
 }  // namespace
@@ -223,10 +225,8 @@ ServiceEstimates estimate_service(const System& system, const Campaign& campaign
   if (out.until_first_outage) return out;
 
   add_downtime_estimates(system, summary, service, confidence, span_s, per_year, out);
-  if (compiled.counts_partial_outages) {
-    out.full_outage_per_year_s =
-        scaled(full_outage_s(system, summary, service, confidence), per_year);
-  }
+  if (compiled.counts_partial_outages)
+    add_full_outage_time(system, summary, service, confidence, per_year, out);
   estimate_years(system, campaign, summary, service, out);
 
   const Estimate outages = mean_outages_per_run(summary, service, confidence);
