@@ -36,7 +36,7 @@ struct IncidentRecord {
     outage_length,
     recovery_point,
     guests_down,
-    partial_outage_length,  ///< of one that lasts; see failed_share.hpp
+    partial_outage_length,  ///< only if longer than `kLastingOutage_s`
   };
   const IncidentKey* incident = nullptr;
   Quantity quantity{};

@@ -325,7 +325,7 @@ void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunVi
   }
   // A search for failure sets needs no breakdown by cause.
   if (ledger_.on_failure_set_found || ledger_.measure_options.only_totals) return;
-  // Whoever counts the outage later needs to know which failure completed each cut set.
+  // Track the causes of an uncounted outage too, because a branch may start to count it later.
   outage.cut_set_tracker.update(ledger_.cause_finder, outage.service, snapshot, account_of(outage));
   if (!is_counted_here) return;
   const std::uint32_t crew_phase =
