@@ -30,7 +30,7 @@ bool run_on_threads(RunBlockScheduler& scheduler, DesignCache& designs, unsigned
     BlockBatchSizer sizer;
     std::unique_lock lock(mutex);
     try {
-      while (!stopped && !scheduler.is_done()) {
+      while (!stopped && !interrupted && !scheduler.is_done()) {
         const std::optional<BlockAssignment> next =
             scheduler.next_assignment(sizer.blocks_per_batch());
         if (!next) {

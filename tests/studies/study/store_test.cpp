@@ -77,11 +77,8 @@ TEST_F(StoreInProcess, ResumesAfterRepeatedInterruptions) {
     DesignCache designs(loaded);
     std::atomic<bool> stop = false;
     std::size_t progress_calls = 0;
-    // The runner polls `stop`, so wait for that: a fast machine would finish the study first.
     StudyScheduler scheduler(designs, &store, {}, [&](const StudyProgress&) {
-      if (++progress_calls != 4) return;
-      stop = true;
-      std::this_thread::sleep_for(std::chrono::milliseconds(30));
+      if (++progress_calls == 4) stop = true;
     });
     if (run_on_threads(scheduler, designs, 2, stop)) {
       EXPECT_EQ(all_estimates(loaded, store), expected);
