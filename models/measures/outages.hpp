@@ -120,9 +120,6 @@ struct ServiceSummary {
     return extra_measure_sums.contains(key) ? sums_for_key(extra_measure_sums, key)
                                             : downtime_and_outage_sums;
   }
-  bool has_partial_downtime() const {
-    return downtime_and_outage_sums.x > (1 + 1e-9) * outage_sums(kFullOutages).x;
-  }
 
   /// Lists the fields, for merging and serialisation. A new field needs a new
   /// `kSummaryFormatVersion`, and a step in the migration of stores.

@@ -14,7 +14,7 @@ ImpactAttribution::ImpactAttribution(DowntimeAndLossLedger& ledger)
       episodes_(*ledger.system.model, ledger.sources, ledger.rules, impaired_elements_),
       excursions_(ledger, counting_, impaired_elements_, episodes_),
       outage_attribution_(ledger, counting_, impaired_elements_, episodes_),
-      request_attribution_(ledger, counting_, impaired_elements_, episodes_),
+      request_attribution_(ledger, counting_, impaired_elements_, episodes_, outage_attribution_),
       loss_attribution_(ledger, counting_, impaired_elements_, episodes_) {}
 
 void ImpactAttribution::on_run_begin(const ObserverRunView& snapshot) {
@@ -58,7 +58,7 @@ void ImpactAttribution::begin_trunk(Simulator& simulator, StartCondition start) 
   outage_attribution_.begin_trunk(snapshot);
   request_attribution_.copy_from(request_attribution_);
   request_attribution_.reset_cause_times();
-  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
+  request_attribution_.end_instant(snapshot.time_s);
 }
 
 void ImpactAttribution::start_counting_impact(double t_s, double horizon_s) {
@@ -93,7 +93,7 @@ void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& 
   loss_attribution_.copy_from(trunk.loss_attribution_);
   outage_attribution_.copy_from(trunk.outage_attribution_, snapshot);
   request_attribution_.copy_from(trunk.request_attribution_);
-  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
+  request_attribution_.end_instant(snapshot.time_s);
 }
 
 void ImpactAttribution::follow_redrawn_repairs() {
@@ -113,7 +113,7 @@ void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
   excursions_.update_deviations(snapshot.root_cause);
   impaired_elements_.remove_recovered(snapshot.state);
   outage_attribution_.end_instant(snapshot);
-  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
+  request_attribution_.end_instant(snapshot.time_s);
   episodes_.remove_finished_episodes();
   excursions_.update_excursions(outage_attribution_.has_open_outage() ||
                                 request_attribution_.has_failing_requests());

@@ -71,7 +71,12 @@ void OutageAttribution::begin_trunk(const ObserverRunView& snapshot) {
 }
 
 void OutageAttribution::restart_counting(double t_s) {
-  std::fill(history_by_service_.begin(), history_by_service_.end(), ServiceOutageHistory{});
+  for (ServiceOutageHistory& history : history_by_service_) {
+    history.downtime_s = 0.0;
+    history.had_outage = false;
+    const bool is_impaired = std::exchange(history.impairment, {}).since_s().has_value();
+    history.impairment.update(t_s, is_impaired);
+  }
   for (Outage& outage : open_outages_) {
     outage.start_s = outage.share_since_s = t_s;
     outage.earlier_downtime_s = 0.0;
@@ -93,6 +98,10 @@ void OutageAttribution::copy_from(const OutageAttribution& trunk, const Observer
 void OutageAttribution::forget_cause(CauseTime cause_time) {
   for (Outage& outage : open_outages_) {
     if (outage.cause_time == cause_time) outage.cause_time = kAttributedToTrunk;
+  }
+  for (ServiceOutageHistory& history : history_by_service_) {
+    if (history.impairment_cause_time == cause_time)
+      history.impairment_cause_time = kAttributedToTrunk;
   }
 }
 
@@ -392,34 +401,73 @@ void OutageAttribution::end_outage(Outage& outage, double t_s, double later_s) {
     if (outage.most_guests_down > 0)
       record_incident(outage, t_s, IncidentRecord::Quantity::guests_down, outage.most_guests_down);
   }
-  if (ledger_.system.services[outage.service].parent_service_index) return;
-  const ServiceObjectives objectives =
-      ledger_.measure_options.objectives.for_service(ledger_.system.services[outage.service].name);
-  if (objectives.rto_s && outage.has_observed_start && duration_s > *objectives.rto_s &&
+  const std::optional<double> rto_s = rto_s_of(outage.service);
+  if (rto_s && outage.has_observed_start && duration_s > *rto_s &&
       ledger_.system.covered_events.contains(root_fault_of(ledger_.cause_finder, outage.cause))) {
     counting_.record_objective_violation(ObjectiveKind::rto, outage.cause_time, ledger_);
   }
-  if (!objectives.availability) return;
-  double& downtime_s = history_by_service_[outage.service].downtime_s;
-  downtime_s += outage.earlier_downtime_s +
-                outage.share_down * time_in_service_hours_s(outage.share_since_s, t_s);
-  const double allowed_s =
-      error_budget_of(*objectives.availability,
-                      time_in_service_hours_s(counting_.warm_up_end_s, counting_.horizon_s));
-  if (downtime_s > allowed_s)
-    counting_.record_objective_violation(ObjectiveKind::availability, outage.cause_time, ledger_);
+  const double last_part_s = outage.share_down * time_in_service_hours_s(outage.share_since_s, t_s);
+  spend_error_budget(outage.service, outage.earlier_downtime_s + last_part_s, outage.cause_time);
+}
+
+std::optional<double> OutageAttribution::rto_s_of(std::size_t service) const {
+  const CompiledService& compiled = ledger_.system.services[service];
+  if (compiled.parent_service_index) return std::nullopt;
+  return ledger_.measure_options.objectives.for_service(compiled.name).rto_s;
+}
+
+void OutageAttribution::spend_error_budget(std::size_t service, double downtime_s,
+                                           CauseTime cause_time) {
+  const CompiledService& compiled = ledger_.system.services[service];
+  if (compiled.parent_service_index) return;
+  const std::optional<double> target =
+      ledger_.measure_options.objectives.for_service(compiled.name).availability;
+  if (!target) return;
+  history_by_service_[service].downtime_s += downtime_s;
+  const double allowed_s = error_budget_of(
+      *target, time_in_service_hours_s(counting_.warm_up_end_s, counting_.horizon_s));
+  if (history_by_service_[service].downtime_s > allowed_s)
+    counting_.record_objective_violation(ObjectiveKind::availability, cause_time, ledger_);
+}
+
+void OutageAttribution::update_impairment(std::size_t service, double t_s,
+                                          const FailedShare& failed, CauseTime cause_time) {
+  ServiceOutageHistory& history = history_by_service_[service];
+  const bool is_impaired =
+      outage_by_service_[service] != kNoOutage || failed.total() > kOutageShare;
+  const std::optional<double> length_s = history.impairment.update(t_s, is_impaired);
+  if (length_s && history.is_impairment_covered && *length_s > *rto_s_of(service))
+    counting_.record_objective_violation(ObjectiveKind::rto, history.impairment_cause_time,
+                                         ledger_);
+  history.impairment_cause_time = cause_time;
+  if (history.impairment.since_s() == t_s) {
+    history.is_impairment_covered =
+        rto_s_of(service) && ledger_.system.covered_events.contains(failed.largest_cause());
+  }
+}
+
+/// Returns one entry for each of `open_outages_`, and then the impairments that this run counts.
+std::vector<OpenOutage> OutageAttribution::outages_to_follow(double t_s) const {
+  std::vector<OpenOutage> followed;
+  for (const Outage& outage : open_outages_) {
+    followed.push_back(
+        {outage.service, outage.start_s, rto_s_of(outage.service).value_or(0.0), false, t_s});
+  }
+  for (std::size_t s = 0; s < history_by_service_.size(); ++s) {
+    const ServiceOutageHistory& history = history_by_service_[s];
+    if (!history.impairment.since_s() || !history.is_impairment_covered ||
+        history.impairment_cause_time != counting_.counted_cause_time)
+      continue;
+    followed.push_back(
+        {s, *history.impairment.since_s(), std::max(*rto_s_of(s), kLastingOutage_s), true, t_s});
+  }
+  return followed;
 }
 
 void OutageAttribution::end_run(double t_s, Simulator& simulator) {
-  if (open_outages_.empty()) return;
-  std::vector<OpenOutage> followed;
-  for (const Outage& outage : open_outages_) {
-    const std::string& name = ledger_.system.services[outage.service].name;
-    followed.push_back({outage.service, outage.start_s,
-                        ledger_.measure_options.objectives.for_service(name).rto_s.value_or(0.0),
-                        false, t_s});
-  }
-  if (is_counting_outage() && ledger_.rules != nullptr) {
+  std::vector<OpenOutage> followed = outages_to_follow(t_s);
+  if ((is_counting_outage() || followed.size() > open_outages_.size()) &&
+      ledger_.rules != nullptr) {
     const auto events_in_run = static_cast<std::uint64_t>(
         ledger_.system.model->expected_events_per_s() * (t_s - counting_.warm_up_end_s));
     simulator.set_draw_hook(nullptr);
@@ -428,7 +476,7 @@ void OutageAttribution::end_run(double t_s, Simulator& simulator) {
   }
   // In steady state, the outages at the start of the run make up for what these lack.
   const bool is_steady_state = counting_.attribution_start_s == kAttributedToTrunk;
-  for (std::size_t i = 0; i < followed.size(); ++i) {
+  for (std::size_t i = 0; i < open_outages_.size(); ++i) {
     Outage& outage = open_outages_[i];
     outage.is_censored = followed[i].is_censored;
     end_outage(outage, t_s, followed[i].until_s - t_s);
@@ -436,6 +484,11 @@ void OutageAttribution::end_run(double t_s, Simulator& simulator) {
       ledger_.service_totals[outage.service].later_downtime_s +=
           counting_.sampling_weight * followed[i].later_downtime_s;
     }
+  }
+  for (const OpenOutage& outage : followed) {
+    if (outage.is_impairment && outage.until_s - outage.since_s > outage.rto_s)
+      counting_.record_objective_violation(ObjectiveKind::rto, counting_.counted_cause_time,
+                                           ledger_);
   }
 }
 

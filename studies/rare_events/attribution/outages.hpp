@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/measures/open_outages.hpp"
 #include "studies/rare_events/attribution/ledger.hpp"
 
 namespace nines {
@@ -34,9 +35,16 @@ class OutageAttribution {
   void end_instant(const ObserverRunView& snapshot);
   /// Adds the downtime up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_downtime(double t_s);
+  /// Counts `downtime_s`, in service hours, against the availability objective of a service.
+  void spend_error_budget(std::size_t service, double downtime_s, CauseTime cause_time);
+  /// Times the full and partial outages of a service together, for its RTO. Call it after each
+  /// instant with what fails from now on, whichever run or branch counts that.
+  void update_impairment(std::size_t service, double t_s, const FailedShare& failed,
+                         CauseTime cause_time);
   /// Ends the outages in progress at the horizon. `simulator` runs on, to find their lengths.
   void end_run(double t_s, Simulator& simulator);
 
+  double time_in_service_hours_s(double from_s, double to_s) const;
   /// Returns whether an outage that is attributed to this run or branch is in progress.
   bool is_counting_outage() const;
   bool has_open_outage() const { return !open_outages_.empty(); }
@@ -76,7 +84,12 @@ class OutageAttribution {
   struct ServiceOutageHistory {
     double downtime_s = 0.0;  ///< downtime that counts against the availability objective
     bool had_outage = false;
+    ImpairmentClock impairment = {};
+    bool is_impairment_covered = false;
+    CauseTime impairment_cause_time = kAttributedToTrunk;  ///< of its latest part
   };
+  std::optional<double> rto_s_of(std::size_t service) const;
+  std::vector<OpenOutage> outages_to_follow(double t_s) const;
   void open_outage(Outage outage);
   void apply_availability_changes(double t_s);
   bool take_over_cause_of_parent(Outage& outage) const;
@@ -93,7 +106,6 @@ class OutageAttribution {
   /// The outage goes on for `later_s` after the horizon.
   void end_outage(Outage& outage, double t_s, double later_s = 0.0);
   CutSetTracker::Account account_of(const Outage& outage);
-  double time_in_service_hours_s(double from_s, double to_s) const;
 
   DowntimeAndLossLedger& ledger_;
   ImpactCountingState& counting_;

@@ -9,8 +9,13 @@ namespace nines {
 FailedRequestAttribution::FailedRequestAttribution(DowntimeAndLossLedger& ledger,
                                                    const ImpactCountingState& counting,
                                                    const ImpairedElements& impaired,
-                                                   const RareDrawAftermathTracker& episodes)
-    : ledger_(ledger), counting_(counting), impaired_elements_(impaired), episodes_(episodes) {
+                                                   const RareDrawAftermathTracker& episodes,
+                                                   OutageAttribution& outages)
+    : ledger_(ledger),
+      counting_(counting),
+      impaired_elements_(impaired),
+      episodes_(episodes),
+      outages_(outages) {
   for (std::size_t s = 0; s < ledger.impact_indexer.service_count; ++s) {
     if (ledger.system.services[s].has_load && representative_of(s, ledger.system.services) == s)
       failing_requests_by_service_.push_back({.service = s});
@@ -50,13 +55,18 @@ void FailedRequestAttribution::on_reward(MeasureId measure, double amount) {
 
 void FailedRequestAttribution::count_in_flight_failures(double t_s) {
   for (const auto& [service, cause, requests] : in_flight_failures_) {
-    if (episodes_.single_failure_cause_time(cause) != counting_.counted_cause_time) continue;
-    ledger_.add_impact(ledger_.impact_indexer.failed_requests_index(service), counting_, requests);
-    ledger_.service_totals[service].failed_requests_by_cause[static_cast<std::uint32_t>(cause)] +=
-        counting_.sampling_weight * requests;
     const FailingRequests& load =
         *std::ranges::find(failing_requests_by_service_, service, &FailingRequests::service);
     const double downtime_s = requests / load.offered_per_s;
+    const CauseTime cause_time = episodes_.single_failure_cause_time(cause);
+    if (std::isnormal(downtime_s) && ledger_.system.services[service].counts_partial_outages) {
+      outages_.spend_error_budget(
+          service, downtime_s * outages_.time_in_service_hours_s(t_s, t_s + 1.0), cause_time);
+    }
+    if (cause_time != counting_.counted_cause_time) continue;
+    ledger_.add_impact(ledger_.impact_indexer.failed_requests_index(service), counting_, requests);
+    ledger_.service_totals[service].failed_requests_by_cause[static_cast<std::uint32_t>(cause)] +=
+        counting_.sampling_weight * requests;
     if (std::isnormal(downtime_s))
       add_partial_downtime(load, {static_cast<std::uint32_t>(cause), downtime_s}, t_s, t_s + 1.0);
   }
@@ -101,6 +111,7 @@ void FailedRequestAttribution::time_impairment(FailingRequests& load, double t_s
 void FailedRequestAttribution::on_run_begin() {
   for (FailingRequests& load : failing_requests_by_service_) {
     load.failed.reset();
+    load.partial_share = 0.0;
     load.impairment = {};
   }
 }
@@ -109,13 +120,14 @@ void FailedRequestAttribution::end_run(double t_s) {
   accumulate_failed_requests(t_s);
   for (FailingRequests& load : failing_requests_by_service_) {
     time_impairment(load, t_s, false);
-    load.counted_failures_per_s = 0.0;
+    load.counted_failures_per_s = load.partial_share = 0.0;
   }
 }
 
 void FailedRequestAttribution::copy_from(const FailedRequestAttribution& other) {
   in_flight_failures_.clear();
   failing_requests_by_service_ = other.failing_requests_by_service_;
+  counted_until_s_ = other.counted_until_s_;
   for (FailingRequests& load : failing_requests_by_service_) {
     load.counted_failures_per_s = 0.0;
     load.impairment = {};
@@ -130,6 +142,7 @@ void FailedRequestAttribution::reset_cause_times() {
 void FailedRequestAttribution::forget_cause(CauseTime cause_time) {
   for (FailingRequests& load : failing_requests_by_service_) {
     if (load.first_cause_time == cause_time) load.first_cause_time = kAttributedToTrunk;
+    if (load.cause_time == cause_time) load.cause_time = kAttributedToTrunk;
   }
 }
 
@@ -152,7 +165,7 @@ CauseTime FailedRequestAttribution::cause_time_while_service_up(FailingRequests&
                                              load.first_cause_time);
 }
 
-void FailedRequestAttribution::end_instant(double t_s, const OutageAttribution& outages) {
+void FailedRequestAttribution::end_instant(double t_s) {
   accumulate_failed_requests(t_s);
   count_in_flight_failures(t_s);
   for (FailingRequests& load : failing_requests_by_service_) {
@@ -161,18 +174,21 @@ void FailedRequestAttribution::end_instant(double t_s, const OutageAttribution& 
       load.first_cause_time =
           episodes_.single_failure_cause_time(root_fault_of(ledger_.cause_finder, load.cause));
     }
-    const CauseTime* const outage_cause = outages.outage_cause_time(load.service);
+    const CauseTime* const outage_cause = outages_.outage_cause_time(load.service);
     const IncidentKey* combination = nullptr;
+    if (outage_cause != nullptr) {
+      load.cause_time = *outage_cause;
+    } else if (load.failing_per_s > 0) {
+      load.cause_time = cause_time_while_service_up(load, has_started_failing, combination);
+    }
     const bool is_counted =
-        load.failing_per_s > 0 &&
-        counting_.counted_cause_time ==
-            (outage_cause != nullptr
-                 ? *outage_cause
-                 : cause_time_while_service_up(load, has_started_failing, combination));
+        load.failing_per_s > 0 && load.cause_time == counting_.counted_cause_time;
     load.is_degraded = is_counted && outage_cause == nullptr;
-    time_impairment(load, t_s,
-                    load.is_degraded && load.failed.total() > kOutageShare &&
-                        ledger_.system.services[load.service].counts_partial_outages);
+    if (ledger_.system.services[load.service].counts_partial_outages) {
+      load.partial_share = outage_cause == nullptr ? load.failed.total() : 0.0;
+      outages_.update_impairment(load.service, t_s, load.failed, load.cause_time);
+      time_impairment(load, t_s, load.is_degraded && load.failed.total() > kOutageShare);
+    }
     load.counted_failures_per_s = is_counted ? load.failing_per_s : 0.0;
     load.combination = combination;
     if (is_counted) load.counted = load.failed;
@@ -183,6 +199,11 @@ void FailedRequestAttribution::accumulate_failed_requests(double t_s) {
   const double from_s = std::exchange(counted_until_s_, t_s);
   const double elapsed_s = t_s - from_s;
   for (const FailingRequests& load : failing_requests_by_service_) {
+    if (load.partial_share * elapsed_s > 0) {
+      outages_.spend_error_budget(
+          load.service, load.partial_share * outages_.time_in_service_hours_s(from_s, t_s),
+          load.cause_time);
+    }
     const double requests = load.counted_failures_per_s * elapsed_s;
     if (!(counting_.sampling_weight * requests > 0)) continue;
     ledger_.add_impact(ledger_.impact_indexer.failed_requests_index(load.service), counting_,

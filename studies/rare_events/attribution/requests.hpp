@@ -16,7 +16,7 @@ class FailedRequestAttribution {
  public:
   FailedRequestAttribution(DowntimeAndLossLedger& ledger, const ImpactCountingState& counting,
                            const ImpairedElements& impaired,
-                           const RareDrawAftermathTracker& episodes);
+                           const RareDrawAftermathTracker& episodes, OutageAttribution& outages);
 
   void on_numeric_outputs_change(const ObserverRunView& snapshot, SignalFunctionId evaluation,
                                  std::span<const double> numbers);
@@ -25,7 +25,7 @@ class FailedRequestAttribution {
   /// Copies the current rates of failing requests from `other`. Call `end_instant` next.
   void copy_from(const FailedRequestAttribution& other);
   /// Attributes the requests that are failing now to a cause. Call it after each simulated instant.
-  void end_instant(double t_s, const OutageAttribution& outages);
+  void end_instant(double t_s);
   /// Adds failed requests up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_failed_requests(double t_s);
   void on_run_begin();
@@ -49,6 +49,9 @@ class FailedRequestAttribution {
     bool has_started_failing = false;  ///< requests began to fail in the current instant
     /// Cause time of the first failed request; kept after that cause's episode has ended.
     CauseTime first_cause_time = kAttributedToTrunk;
+    // The partial outage since `counted_until_s_`, whichever run or branch counts it.
+    double partial_share = 0.0;
+    CauseTime cause_time = kAttributedToTrunk;
     // The failing requests that this run or branch counts, constant since `counted_until_s_`.
     double counted_failures_per_s = 0.0;
     FailedShare counted = {};
@@ -73,6 +76,7 @@ class FailedRequestAttribution {
   const ImpactCountingState& counting_;
   const ImpairedElements& impaired_elements_;
   const RareDrawAftermathTracker& episodes_;
+  OutageAttribution& outages_;
   std::vector<FailingRequests> failing_requests_by_service_;
   std::vector<InFlightFailure> in_flight_failures_;  ///< of the current instant
   double counted_until_s_ = 0.0;

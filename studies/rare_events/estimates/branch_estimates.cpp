@@ -179,12 +179,6 @@ class RareEventEstimateReplacer {
   EstimateDetail detail_;
 };
 
-bool has_partial_downtime(const CampaignOutcome& outcome) {
-  return std::ranges::any_of(outcome.summary.services, &ServiceSummary::has_partial_downtime) ||
-         std::ranges::any_of(outcome.rare_event_summary->services,
-                             &ServiceSummary::has_partial_downtime);
-}
-
 /// Returns whether rare-event sampling counts violations of `objective` as the plain runs do.
 bool can_estimate_objective_from_branches(const System& system, const Campaign& campaign,
                                           const CampaignOutcome& outcome,
@@ -195,10 +189,9 @@ bool can_estimate_objective_from_branches(const System& system, const Campaign& 
   if ((!objective.subject.empty() && service_count > 1) ||
       objective.kind == ObjectiveKind::requests)
     return false;
-  // Rare-event sampling does not judge SLO windows, single years or partial outages.
+  // Rare-event sampling does not judge SLO windows or single years.
   if (objective.window_s || objective.is_of_worst_year ||
-      (objective.is_slo() && years_of(campaign).are_several()) ||
-      (!objective.is_rpo() && has_partial_downtime(outcome)))
+      (objective.is_slo() && years_of(campaign).are_several()))
     return false;
   // Rare-event sampling checks the lost writes of each group separately, not their sum.
   const auto replicated_groups = std::ranges::count_if(
