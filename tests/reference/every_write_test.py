@@ -22,8 +22,7 @@ WRITES_OF_A_LIFETIME = TICKS_PER_S * 5 * 365 * 86400  # what a loss for good cou
 
 # By seed and time. nines adds the writes of the last `lag` to those of the last `disk_lag`. That is
 # up to one lag too many if all members crash just after a pause in the writes (docs/limits.md).
-# It also adds the 5 s of writes that a demoted primary took to a loss for good at the same instant.
-KNOWN_EXCESS = {(288, 484.9): 10, (364, 409.9): 50}
+KNOWN_EXCESS = {(288, 484.9): 10}
 
 
 def count(writes):

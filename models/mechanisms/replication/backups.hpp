@@ -44,6 +44,7 @@ class Backups {
   void declare_randomness(DeclaredRandomness& sources) const;
   bool takes_backups() const { return !backups_.empty(); }
   bool is_enabled() const { return takes_backups() || restart_; }
+  bool any_exists(const StateView& state) const;
   DistributionId slowest_restore() const {
     return takes_backups() ? backups_.back().restore.duration : restart_->duration;
   }
@@ -99,7 +100,6 @@ class Backups {
   static bool exists(const StateView& state, const Backup& backup);
   static bool can_be_taken(const StateView& state, const Backup& backup, Source source);
   static bool try_skip(ReactionContext& context, const Backup& backup, Source source);
-  bool any_exists(const StateView& state) const;
   /// Returns the restore of the surviving backup that lacks the fewest writes, the quickest in a
   /// tie. If that backup is destroyed meanwhile, the restore begins again with the next.
   const Restore& best_restore(ReactionContext& context) const;

@@ -573,7 +573,10 @@ class Replication final : public Reaction, private ReplicationQueries {
     has_rival = has_rival || (!config_.promotes_standby && !primary_up(c) &&
                               c.variable(config_.has_rival_primary) != 0);
     if (c.variable(config_.has_rival_primary) != 0 && !has_rival) {
-      c.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, config_.rival_primary_writes});
+      // A loss for good counts all writes, so these too.
+      if (has_any_data(c) || !config_.backups.is_enabled() || config_.backups.any_exists(c))
+        c.add_reward(config_.lost_writes,
+                     {1.0, kNone<DistributionId>, config_.rival_primary_writes});
       zero_fluid_level(c, config_.rival_primary_writes);
     }
     c.set(config_.has_rival_primary, has_rival ? 1 : 0);
@@ -581,12 +584,9 @@ class Replication final : public Reaction, private ReplicationQueries {
 
   void update_backup_restore(ReactionContext& c) const {
     if (!config_.backups.is_enabled()) return;
-    bool any_data = false;
-    bool any_usable = false;
-    for (Size m = 0; m < group_size(); ++m) {
-      any_data = any_data || has_data(c, m);
-      any_usable = any_usable || c.value(member(m).usable);
-    }
+    const bool any_data = has_any_data(c);
+    const bool any_usable =
+        std::ranges::any_of(config_.members, [&](const Member& m) { return c.value(m.usable); });
     if (!any_data && c.variable(config_.any_member_has_data) != 0) {
       c.add_reward(config_.total_data_loss_count, {});
       config_.backups.on_data_lost(c);

@@ -31,6 +31,10 @@ class ReplicationQueries {
     return s.variable(member(m).behind_rank) != 0;
   }
   bool has_data(const StateView& s, Size m) const { return s.variable(member(m).has_data) != 0; }
+  bool has_any_data(const StateView& s) const {
+    return std::ranges::any_of(config_.members,
+                               [&](const Member& m) { return s.variable(m.has_data) != 0; });
+  }
   bool has_crashed(const StateView& s, Size m) const {
     return member(m).has_crashed != kNone<VariableId> && s.variable(member(m).has_crashed) != 0;
   }
