@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
-#include <set>
 
 #include "models/measures/failed_share.hpp"
 #include "models/mechanisms/failures/reserve.hpp"
@@ -12,7 +11,6 @@ namespace nines {
 namespace {
 
 constexpr double kInfiniteDelay_s = std::numeric_limits<double>::infinity();
-constexpr double kLoadProfileWeek_s = 7 * 86400.0;
 // A failure trial that is still recovering at these limits is classified in its current state.
 constexpr double kMaxTrialLength_s = 10 * 365 * 86400.0;
 constexpr int kMaxTrialSteps = 20'000;
@@ -29,6 +27,20 @@ void begin_healthy_run(const Model& model, DeterministicDrawHook& draws, Simulat
   for (std::uint32_t m = 0; m < model.failure_modes.size(); ++m) {
     if (model.failure_modes[m].initial_age_s > 0 && !run.has_failed(FailureModeId(m)))
       run.set_remaining_time(EventSourceId(m), kInfiniteDelay_s);
+  }
+}
+
+/// Runs until `start_s`, then holds the load constant and gives autoscaling a day to adjust.
+void hold_load_of(double start_s, const Model& model, Simulator& run) {
+  while (run.next_event_time_s() <= start_s) run.process_next_instant(kInfiniteDelay_s);
+  for (std::uint32_t t = 0; t < model.timers.size(); ++t) {
+    const bool is_load =
+        is_load_profile_timer(model.timers[t]) || model.timers[t].role == TimerRole::load_growth;
+    if (is_load && run.is_pending(TimerId(t)))
+      run.set_remaining_time(model.event_source(TimerId(t)), kInfiniteDelay_s);
+  }
+  const double settled_s = start_s + 86400.0;
+  for (int steps = 0; steps < kMaxTrialSteps && run.process_next_instant(settled_s); ++steps) {
   }
 }
 
@@ -58,16 +70,17 @@ bool has_unplaced_component(const CompiledService& service, const StateView& sta
 
 }  // namespace
 
-std::vector<double> trial_start_times(const System& system) {
+std::vector<double> trial_start_times(const System& system, double from_s) {
   const Model& model = *system.model;
-  if (std::ranges::none_of(model.timers, is_load_profile_timer)) return {0.0};
+  if (std::ranges::none_of(model.timers, is_load_profile_timer)) return {from_s};
   DeterministicDrawHook draws(model);
   Simulator run(model, kWithoutFailures);
   begin_healthy_run(model, draws, run);
+  while (run.next_event_time_s() <= from_s) run.process_next_instant(kInfiniteDelay_s);
+  const double end_s = from_s + kLoadProfileWeek_s;
   std::vector<std::pair<double, double>> peaks(system.services.size());  // requests/s, time
   for (int steps = 0;
-       steps == 0 || (steps < 10 * kMaxTrialSteps && run.process_next_instant(kLoadProfileWeek_s));
-       ++steps) {
+       steps == 0 || (steps < 10 * kMaxTrialSteps && run.process_next_instant(end_s)); ++steps) {
     for (std::size_t s = 0; s < peaks.size(); ++s) {
       const CompiledService& service = system.services[s];
       if (!service.has_load || service.parent_service_index) continue;
@@ -76,9 +89,36 @@ std::vector<double> trial_start_times(const System& system) {
       if (offered_per_s > peaks[s].first) peaks[s] = {offered_per_s, run.current_state().now_s};
     }
   }
-  std::set<double> times{0.0};
-  for (const auto& [offered_per_s, time_s] : peaks) times.insert(time_s);
+  std::set<double> times{from_s};
+  for (const auto& [offered_per_s, time_s] : peaks) times.insert(std::max(from_s, time_s));
   return {times.begin(), times.end()};
+}
+
+std::set<double> weeks_of_highest_served_load(const System& system, double lifetime_s) {
+  DeterministicDrawHook draws(*system.model);
+  Simulator run(*system.model, kWithoutFailures);
+  begin_healthy_run(*system.model, draws, run);
+  std::vector<std::pair<const CompiledService*, ImpairmentClock>> coping;
+  for (const CompiledService& service : system.services) {
+    if (!service.parent_service_index) coping.push_back({&service, {}});
+  }
+  std::set<double> weeks;
+  const auto add_week_before = [&](double end_s) {
+    if (end_s - kLoadProfileWeek_s > kYear_s / 12) weeks.insert(end_s - kLoadProfileWeek_s);
+  };
+  do {
+    for (auto& [service, clock] : coping)
+      clock.update(run.current_state().now_s, is_impaired(*service, run));
+    std::erase_if(coping, [&](const auto& entry) {
+      const std::optional<double>& since_s = entry.second.since_s();
+      if (!since_s || run.next_event_time_s() - *since_s <= kLastingOutage_s) return false;
+      // The load grows once a month. End a second before that step.
+      add_week_before(std::floor(12 * (*since_s + 1.0) / kYear_s) * kYear_s / 12 - 1.0);
+      return true;
+    });
+  } while (!coping.empty() && run.process_next_instant(lifetime_s - 1.0));
+  if (!coping.empty()) add_week_before(lifetime_s - 1.0);
+  return weeks;
 }
 
 DeterministicDrawHook::DeterministicDrawHook(const Model& model)
@@ -132,6 +172,7 @@ void FailureInjectionTrial::run_until_settled(Simulator& run, const BeforeStep& 
 
 FailureInjectionTrial::FailureInjectionTrial(const System& system, double start_s)
     : model_(*system.model),
+      start_s_(start_s),
       draws_(model_),
       healthy_run_(model_, kWithoutFailures),
       run_with_failure_(model_, kWithoutFailures),
@@ -141,19 +182,8 @@ FailureInjectionTrial::FailureInjectionTrial(const System& system, double start_
   }
   begin_healthy_run(model_, draws_, healthy_run_);
   begin_healthy_run(model_, draws_, run_with_failure_);
-  while (healthy_run_.next_event_time_s() <= start_s)
-    healthy_run_.process_next_instant(kInfiniteDelay_s);
-  for (std::uint32_t t = 0; t < model_.timers.size(); ++t) {
-    const bool is_load =
-        is_load_profile_timer(model_.timers[t]) || model_.timers[t].role == TimerRole::load_growth;
-    if (is_load && healthy_run_.is_pending(TimerId(t)))
-      healthy_run_.set_remaining_time(model_.event_source(TimerId(t)), kInfiniteDelay_s);
-  }
-  // Give autoscaling a day to adjust. Timers still pending then are unrelated to any failure.
-  const double settled_s = start_s + 86400.0;
-  for (int steps = 0; steps < kMaxTrialSteps && healthy_run_.process_next_instant(settled_s);
-       ++steps) {
-  }
+  hold_load_of(start_s, model_, healthy_run_);
+  // Timers that are still pending are unrelated to any failure.
   for (std::size_t i = model_.failure_modes.size(); i < is_background_timer_.size(); ++i)
     is_background_timer_[i] = healthy_run_.current_state().scheduled_events[i].is_pending();
   for (std::uint32_t t = 0; t < model_.timers.size(); ++t) {
@@ -255,6 +285,22 @@ const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_until_repair
   for (const FailureModeId mode : modes) run_with_failure_.inject_failure(mode);
   run_until_settled(run_with_failure_, [&](double next_s) { add_downtime(next_s); });
   count_lasting_impairments();
+  return outcomes_;
+}
+
+const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_before_load_rises(
+    const std::vector<FailureModeId>& modes) {
+  must_reset_run_with_failure_ = true;
+  draws_.set_random_delays(false);
+  outcomes_.assign(services_.size(), {});
+  begin_healthy_run(model_, draws_, run_with_failure_);
+  for (const FailureModeId mode : modes)
+    draws_.set_event_suppressed(model_.event_source(mode), true);
+  for (const FailureModeId mode : modes) run_with_failure_.inject_failure(mode);
+  hold_load_of(start_s_, model_, run_with_failure_);
+  for (std::size_t s = 0; s < services_.size(); ++s) classify_outcome(*services_[s], outcomes_[s]);
+  for (const FailureModeId mode : modes)
+    draws_.set_event_suppressed(model_.event_source(mode), false);
   return outcomes_;
 }
 

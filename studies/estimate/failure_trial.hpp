@@ -1,6 +1,7 @@
 // Failure trial: injects one failure into an otherwise healthy system.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,8 @@
 #include "topologies/compiling/compile.hpp"
 
 namespace nines {
+
+inline constexpr double kLoadProfileWeek_s = 7 * 86400.0;
 
 struct FailureTrialOutcome {
   bool stays_down = false;
@@ -29,8 +32,11 @@ struct FailureTrialOutcome {
   ServedFleet::Guests guests_left_down = {};
 };
 
-/// Returns time 0 (the start of a week) and the time of peak load of each service with a profile.
-std::vector<double> trial_start_times(const System& system);
+/// Returns `from_s` and, for each service with a profile, the time of peak load in the week after.
+std::vector<double> trial_start_times(const System& system, double from_s);
+/// Returns, for each service, the start of the last week before `lifetime_s` in which it serves its
+/// growing load if nothing fails. Weeks before the first growth are left out.
+std::set<double> weeks_of_highest_served_load(const System& system, double lifetime_s);
 
 /// Makes a run deterministic: delays take their means, and choices their most likely outcome.
 /// Maintenance, scripted faults and surges never start.
@@ -69,6 +75,10 @@ class FailureInjectionTrial {
   /// Like attempt 0 of `fail_permanently`, but each repair ends after its mean time.
   const std::vector<FailureTrialOutcome>& fail_until_repaired(
       const std::vector<FailureModeId>& modes);
+  /// Fails `modes` for good at time 0, so that autoscaling must reach the load of `start_s` without
+  /// them. The outcomes have no durations.
+  const std::vector<FailureTrialOutcome>& fail_before_load_rises(
+      const std::vector<FailureModeId>& modes);
   /// True if any mechanism, such as detection or failover, responded to the last injected failure.
   bool has_reacted_to_failure() const { return has_reacted_to_failure_; }
 
@@ -86,6 +96,7 @@ class FailureInjectionTrial {
   void classify_outcome(const CompiledService& service, FailureTrialOutcome& outcome) const;
 
   const Model& model_;
+  double start_s_;
   std::vector<const CompiledService*> services_;
   DeterministicDrawHook draws_;
   Simulator healthy_run_;

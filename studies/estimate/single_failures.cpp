@@ -10,6 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/estimate/failure_trial.hpp"
+#include "topologies/features/load.hpp"
 #include "topologies/language/unit_spelling.hpp"
 
 namespace nines {
@@ -84,6 +85,9 @@ Message spent_reserve_reason(double time_s) {
 /// Keeps, for one service, the worst outcome of each component's or common cause's failure.
 class WorstSingleFailureCollector {
  public:
+  /// The trials that follow are at the load of a later `year`, and count only if they find a SPOF.
+  void set_later_year(long year) { later_year_ = year; }
+
   void add(const BasicEvent& element, const std::string& mode, const FailureTrialOutcome& outcome) {
     if (outcome.ridden_through_s > 0) {
       const Message reason = spent_reserve_reason(outcome.ridden_through_s);
@@ -102,8 +106,11 @@ class WorstSingleFailureCollector {
               ? "the replication log fills up"
           : mode.empty() ? "no other component takes over"
                          : Message("no other component takes over (failure mode '{}')", mode);
-      spofs_.try_emplace(element.name, SimulatedSpof{element.component, element.name, reason});
-    } else if (outcome.downtime_s > 0) {
+      spofs_.try_emplace(
+          element.name,
+          SimulatedSpof{element.component, element.name,
+                        later_year_ ? Message("in year {}, {}", *later_year_, reason) : reason});
+    } else if (outcome.downtime_s > 0 && !later_year_) {
       const auto ended_by = ended_by_for_recovery_step(outcome.awaited_recovery_step);
       SelfRecoveringOutage& longest = self_recovering_outages_[{element.name, ended_by}];
       if (outcome.downtime_s <= longest.duration_s) return;
@@ -135,6 +142,7 @@ class WorstSingleFailureCollector {
   }
 
  private:
+  std::optional<long> later_year_;
   std::map<std::string, SimulatedSpof> spofs_;
   std::map<std::pair<std::string, SelfRecoveringOutage::EndedBy>, SelfRecoveringOutage>
       self_recovering_outages_;
@@ -174,33 +182,56 @@ static std::unique_ptr<System> compile_with_faults_for_all(const Topology& topol
                      : AddManualFaultMode::no);
 }
 
+static void try_failures_at(double start_s, const Topology& topology, const System& system,
+                            std::vector<WorstSingleFailureCollector>& collectors,
+                            const std::atomic<bool>* interrupted) {
+  const std::vector<BasicEvent> elements = spof_candidates(topology);
+  const bool may_race = topology.has_links() && elements.size() <= kMaxElementsForRandomDelays;
+  // A dead member can keep autoscaling from following the load, as it lowers the mean utilisation.
+  const bool scales_up = start_s > 0 && start_s <= kLoadProfileWeek_s &&
+                         std::ranges::any_of(topology.groups, [](const TopologyGroup& group) {
+                           return static_cast<bool>(group.spec.scaling);
+                         });
+  const Model& model = *system.model;
+  FailureInjectionTrial trial(system, start_s);
+  for (const BasicEvent& element : elements) {
+    const std::vector<std::vector<FailureModeId>> failures =
+        failure_scenarios(element, topology, system);
+    for (const std::vector<FailureModeId>& modes : failures) {
+      throw_if_interrupted(interrupted);
+      const std::string mode =
+          failures.size() > 1 ? cause_of(model, model.event_source(modes.front())).detail : "";
+      const auto add_spofs = [&](const std::vector<FailureTrialOutcome>& outcomes) {
+        for (std::size_t s = 0; s < collectors.size(); ++s) {
+          if (outcomes[s].stays_down) collectors[s].add(element, mode, outcomes[s]);
+        }
+      };
+      std::vector<FailureTrialOutcome> outcomes = trial.fail_permanently(modes);
+      if (!lacks_failure_data(topology.components[element.component]))
+        apply_quick_repair(trial, model, modes, outcomes);
+      for (std::size_t s = 0; s < collectors.size(); ++s)
+        collectors[s].add(element, mode, outcomes[s]);
+      for (std::uint64_t attempt = 1;
+           attempt <= kRandomDelayAttempts && may_race && trial.has_reacted_to_failure(); ++attempt)
+        add_spofs(trial.fail_permanently(modes, attempt));
+      if (scales_up) add_spofs(trial.fail_before_load_rises(modes));
+    }
+  }
+}
+
 static std::vector<SingleFailureEffects> try_single_failures(const Topology& topology,
                                                              const System& system,
                                                              const std::atomic<bool>* interrupted) {
-  const std::vector<BasicEvent> elements = spof_candidates(topology);
-  const bool may_race = topology.has_links() && elements.size() <= kMaxElementsForRandomDelays;
   std::vector<WorstSingleFailureCollector> collectors(topology.services.size());
-  for (const double start_s : trial_start_times(system)) {
-    FailureInjectionTrial trial(system, start_s);
-    for (const BasicEvent& element : elements) {
-      const std::vector<std::vector<FailureModeId>> failures =
-          failure_scenarios(element, topology, system);
-      for (const std::vector<FailureModeId>& modes : failures) {
-        throw_if_interrupted(interrupted);
-        const Model& model = *system.model;
-        const std::string mode =
-            failures.size() > 1 ? cause_of(model, model.event_source(modes.front())).detail : "";
-        for (std::uint64_t attempt = 0; attempt <= kRandomDelayAttempts; ++attempt) {
-          std::vector<FailureTrialOutcome> outcomes = trial.fail_permanently(modes, attempt);
-          if (attempt == 0 && !lacks_failure_data(topology.components[element.component]))
-            apply_quick_repair(trial, *system.model, modes, outcomes);
-          for (std::size_t s = 0; s < collectors.size(); ++s) {
-            if (attempt == 0 || outcomes[s].stays_down)
-              collectors[s].add(element, mode, outcomes[s]);
-          }
-          if (!may_race || !trial.has_reacted_to_failure()) break;
-        }
-      }
+  for (const double start_s : trial_start_times(system, 0.0))
+    try_failures_at(start_s, topology, system, collectors, interrupted);
+  if (has_load_growth(topology)) {
+    for (const double week_s :
+         weeks_of_highest_served_load(system, topology.costs.asset_lifetime_s)) {
+      for (WorstSingleFailureCollector& collector : collectors)
+        collector.set_later_year(std::lround(std::ceil(week_s / kYear_s)));
+      for (const double start_s : trial_start_times(system, week_s))
+        try_failures_at(start_s, topology, system, collectors, interrupted);
     }
   }
   std::vector<SingleFailureEffects> all;

@@ -81,10 +81,12 @@ bool matches_any(const std::vector<std::string>& patterns, const std::vector<std
 
 }  // namespace
 
+bool is_scripted_fault(const Cause& cause) {
+  return cause.detail.starts_with(kScriptedFaults) && cause.detail.ends_with(" begins");
+}
+
 std::string mode_name_in_covers(const Cause& cause) {
-  const bool is_scripted =
-      cause.detail.starts_with(kScriptedFaults) && cause.detail.ends_with(" begins");
-  return is_scripted ? kScriptedFaults : cause.detail;
+  return is_scripted_fault(cause) ? kScriptedFaults : cause.detail;
 }
 
 EventNames read_covered_events(const ObjectivesSpec& objectives) {

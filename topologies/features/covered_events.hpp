@@ -6,6 +6,7 @@
 
 namespace nines {
 
+bool is_scripted_fault(const Cause& cause);
 /// Returns the part of an event's name after the slash, as in `db/disk`; empty if it has none.
 std::string mode_name_in_covers(const Cause& cause);
 

@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "studies/report/format/text.hpp"
+#include "topologies/features/covered_events.hpp"
 
 namespace nines::report {
 namespace {
@@ -41,11 +42,13 @@ CauseLabel label_of_cause(const Cause& cause, const TranslateTerm& translate) {
     case Cause::Kind::maintenance:
       return {fmt::format("{} '{}'{}", translate(label_of(DowntimePhase::maintenance)),
                           cause.subject, detail)};
+    case Cause::Kind::event:
+      if (!is_scripted_fault(cause)) break;
+      return {cause.subject + " " + translate("scripted fault")};
     case Cause::Kind::component:
     case Cause::Kind::load_only:
     case Cause::Kind::no_host:
     case Cause::Kind::no_members:
-    case Cause::Kind::event:
     case Cause::Kind::load_surge:
     case Cause::Kind::other:
       break;

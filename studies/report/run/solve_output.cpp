@@ -283,16 +283,17 @@ std::string format_service(const SolutionWithInputs& result, std::size_t service
     }
   }
   out += format_per_year_row("downtime", s.unavailability, format_duration);
-  if (s.unavailability > s.full_unavailability)
+  const bool is_partly_down = s.unavailability > s.full_unavailability;
+  if (is_partly_down)
     out += format_per_year_row("in full outages", s.full_unavailability, format_duration);
-  out += format_per_year_row("outages", s.outages_per_s);
+  out += format_per_year_row(is_partly_down ? "full outages" : "outages", s.outages_per_s);
   if (s.outages_per_s > 0) {
     out += labelled_line("", format_duration(s.mean_outage_s()) + " mean duration");
     out += labelled_line("", format_duration(s.mean_uptime_s()) + " mean time between outages");
   }
   if (s.mean_time_to_first_outage_s && s.unavailability > 0) {
     out += labelled_line(
-        "first outage",
+        is_partly_down ? "the first" : "first outage",
         std::isfinite(*s.mean_time_to_first_outage_s)
             ? "after " + format_duration(*s.mean_time_to_first_outage_s) + " on average"
             : "may never happen");

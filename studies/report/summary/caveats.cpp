@@ -16,6 +16,7 @@
 #include "studies/report/summary/summary_context.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/study/sensitivity.hpp"
+#include "topologies/features/schedules.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {
@@ -169,6 +170,20 @@ std::string uneven_schedule_warning(const SummaryContext& context) {
   return {};
 }
 
+std::string event_after_lifetime_warning(const SummaryContext& context) {
+  const Campaign& campaign = context.report.campaign;
+  const Topology& topology = context.report.topology;
+  if (!campaign.judges_each_year || campaign.horizon_s != topology.costs.asset_lifetime_s)
+    return {};
+  for (const Schedule& schedule : all_schedules(topology)) {
+    if (schedule.first_start_s < campaign.horizon_s) continue;
+    return context.i18n("the event scheduled at {} is left out, as the lifetime ends at {}",
+                        context.i18n.rough_duration(schedule.first_start_s),
+                        context.i18n.rough_duration(campaign.horizon_s));
+  }
+  return {};
+}
+
 std::string unmodelled_common_causes_text(const SummaryContext& context,
                                           const FailureModelOmissions& blind_spots) {
   const Localiser& i18n = context.i18n;
@@ -312,6 +327,7 @@ SummaryLines warning_lines(const SummaryContext& context) {
   add(spof_warning(context), spof_remedies(context));
   add(capacity_warning(context), {});
   add(uneven_schedule_warning(context), {});
+  add(event_after_lifetime_warning(context), {});
   add(unrepaired_parts_warning(context), {});
   if (const std::string text = assumed_rack_awareness_warning(
           i18n, topology, context.may_name_keys() ? Medium::terminal : Medium::window);

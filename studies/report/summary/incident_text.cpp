@@ -11,6 +11,7 @@
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/similar_components.hpp"
+#include "topologies/features/covered_events.hpp"
 
 namespace nines::report {
 namespace {
@@ -45,7 +46,8 @@ std::string incident_event_label(const Localiser& i18n, const IncidentEvent& eve
     names.push_back(strip_failure_domain_prefix(members.size() > 1 ? pattern : members.front()));
   if (const auto pattern = common_name_pattern(names)) names = {*pattern};
   return times + join(first_n(names, 2), "/") + (names.size() > 2 ? "/… " : " ") +
-         failure_mode_word(i18n, event.cause.detail);
+         (is_scripted_fault(event.cause) ? i18n("scripted fault")
+                                         : failure_mode_word(i18n, event.cause.detail));
 }
 
 std::string incident_time_text(const Localiser& i18n, double time_s) {

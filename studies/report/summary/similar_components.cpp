@@ -71,7 +71,7 @@ ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const
     const auto& [label, kind] = key;
     const Family family{components.size() == count_by_label[label]
                             ? label
-                            : i18n("like {}", components.front()->declared_name()),
+                            : i18n("components like {}", components.front()->declared_name()),
                         false, kind};
     for (const TopologyComponent* const component : components)
       family_by_name_.emplace(component->name, family);

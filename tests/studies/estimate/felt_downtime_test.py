@@ -239,6 +239,14 @@ class LastingOverload(Case):
         self.assertEqual(self.spofs(round_robin()), ["web-1", "web-2"])
         self.assertEqual(self.spofs(round_robin("health_check")), [])
 
+    def test_a_server_is_a_spof_once_the_load_has_outgrown_the_spare(self):
+        def spofs(growth):
+            return self.nines("spof", [web("'web-[1..3]': {capacity: 100/s, mttf: 90d, mttr: 4h}",
+                                           service="workload: {reads: 150/s}" + growth)])
+        self.assertNotIn("requests fail until", spofs(""))
+        # 150/s grow to 240/s, of which two servers fail a sixth.
+        self.assertRegex(spofs(", growth: 10 %/y"), r"web-1 .* in year 5, 1[67] % of requests fail")
+
     def test_a_plan_without_spof_leaves_enough_capacity_in_each_room(self):
         plan = self.result("plan", TWO_ROOMS)
         chosen = next(row for row in plan["designs"] if row["design"] == plan["chosen"])
@@ -274,6 +282,14 @@ class Lifetime(Case):
         self.assertEqual((rto["verdict"], rto["first_missed_year"]), ("missed", 2))
         self.assert_near(result["services"]["site"]["downtime_per_year_s"],
                          4 * 8 * HOUR_S / 5 + 120, 0.001)
+
+    def test_a_fault_after_the_lifetime_is_reported_as_left_out(self):
+        def summary(time):
+            return self.nines("run", [server("crash: {mttf: 1y, mttr: 1h}") + (
+                f"faults: [{{of: server, when: {{at: {time}}}, for: 6h}}]\n")])
+        self.assertIn("is left out", summary("6y"))
+        self.assertNotIn("is left out", summary("4y"))
+        self.assertRegex(summary("4y"), r"server scripted fault +once in 5 years +6 h")
 
     def test_a_growing_load_fails_requests_in_the_last_years(self):
         site = self.site(web("'web-[1..3]': {capacity: 500/s, mttf: 1y, mttr: 1h}",

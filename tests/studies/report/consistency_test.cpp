@@ -19,6 +19,7 @@
 #include "tests/studies/recorded_topologies.hpp"
 #include "tests/support/program.hpp"
 #include "topologies/document/write.hpp"
+#include "topologies/features/load.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::test {
@@ -58,13 +59,14 @@ class NoRepairHook final : public DrawHook {
   DeterministicDrawHook typical_draws_;
 };
 
-/// Fails `modes` permanently, and returns for each top-level service whether it is down at any time
-/// in the fifth week, or with `counts_partial` has a lasting partial outage. If `modes` is empty,
-/// nothing fails.
-std::vector<bool> services_down_after_permanent_failure(const System& system,
-                                                        const std::vector<FailureModeId>& modes,
-                                                        std::uint32_t run, bool counts_partial) {
-  constexpr double kDay_s = 86400.0;
+constexpr int kFirstJudgedWeek = 4;
+using Weeks = std::set<int>;
+
+/// Fails `modes` permanently, and returns for each top-level service the weeks in which it is down
+/// at any time, or has a lasting partial outage. If `modes` is empty, nothing fails.
+std::vector<Weeks> weeks_down_after_permanent_failure(const System& system,
+                                                      const std::vector<FailureModeId>& modes,
+                                                      std::uint32_t run, double until_s) {
   NoRepairHook hook(*system.model, modes);
   Simulator simulator(*system.model, {.failure_acceleration = 1e-200});
   simulator.set_draw_hook(&hook);
@@ -72,24 +74,25 @@ std::vector<bool> services_down_after_permanent_failure(const System& system,
   for (std::uint32_t m = 0; m < system.model->failure_modes.size(); ++m)
     simulator.set_remaining_time(EventSourceId(m), HUGE_VAL);
   for (const FailureModeId mode : modes) simulator.inject_failure(mode);
-  std::vector<bool> down;
+  std::vector<Weeks> down;
   std::vector<ImpairmentClock> clocks;
   for (bool is_running = true; is_running;) {
-    const bool is_late = simulator.next_event_time_s() > 28 * kDay_s;
+    const auto week_of = [](double t_s) { return static_cast<int>(t_s / kLoadProfileWeek_s); };
+    const int first_week = std::max(kFirstJudgedWeek, week_of(simulator.current_state().now_s));
+    const int last_week = week_of(std::min(simulator.next_event_time_s(), until_s) - 1e-3);
     std::size_t top_level_count = 0;
     for (const CompiledService& service : system.services) {
       if (service.parent_service_index) continue;
       down.resize(std::max(down.size(), ++top_level_count));
       clocks.resize(down.size());
       ImpairmentClock& clock = clocks[top_level_count - 1];
-      clock.update(simulator.current_state().now_s,
-                   counts_partial && is_impaired(service, simulator));
+      clock.update(simulator.current_state().now_s, is_impaired(service, simulator));
       const bool lasts =
           clock.since_s() && simulator.next_event_time_s() - *clock.since_s() > kLastingOutage_s;
-      if (is_late && (lasts || !simulator.value(service.available)))
-        down[top_level_count - 1] = true;
+      if (!lasts && simulator.value(service.available)) continue;
+      for (int week = first_week; week <= last_week; ++week) down[top_level_count - 1].insert(week);
     }
-    is_running = simulator.process_next_instant(35 * kDay_s);
+    is_running = simulator.process_next_instant(until_s);
   }
   return down;
 }
@@ -124,29 +127,26 @@ std::vector<std::vector<FailureModeId>> failure_scenarios(const Topology& topolo
 void confirm_spofs_by_simulation(const LazilyCompiledTopology& topology,
                                  const std::vector<NameSet>& reported) {
   constexpr std::uint32_t kRuns = 6;
-  // With autoscaling, an overload also depends on the hour of the failure, which is not searched.
-  const bool counts_partial = std::ranges::none_of(topology.groups, [](const TopologyGroup& group) {
-    return static_cast<bool>(group.spec.scaling);
-  });
   const auto system = compile(topology, DistributionForm::as_written, AddManualFaultMode::yes);
-  const std::vector<bool> down_without_failure =
-      services_down_after_permanent_failure(*system, {}, 0, counts_partial);
+  const double until_s = has_load_growth(topology) ? topology.costs.asset_lifetime_s
+                                                   : (kFirstJudgedWeek + 1) * kLoadProfileWeek_s;
+  const std::vector<Weeks> down_without_failure =
+      weeks_down_after_permanent_failure(*system, {}, 0, until_s);
   for (const BasicEvent& element : spof_candidates(topology)) {
     std::vector<std::uint32_t> max_runs_down(reported.size());
     for (const std::vector<FailureModeId>& modes : failure_scenarios(topology, *system, element)) {
       std::vector<std::uint32_t> runs_down(reported.size());
       for (std::uint32_t run = 0; run < kRuns; ++run) {
-        const std::vector<bool> down =
-            services_down_after_permanent_failure(*system, modes, run, counts_partial);
-        for (std::size_t s = 0; s < down.size(); ++s)
-          max_runs_down[s] = std::max(max_runs_down[s], runs_down[s] += down[s] ? 1 : 0);
+        const std::vector<Weeks> down =
+            weeks_down_after_permanent_failure(*system, modes, run, until_s);
+        for (std::size_t s = 0; s < down.size(); ++s) {
+          runs_down[s] += std::ranges::includes(down_without_failure[s], down[s]) ? 0 : 1;
+          max_runs_down[s] = std::max(max_runs_down[s], runs_down[s]);
+        }
       }
     }
     for (std::size_t s = 0; s < reported.size(); ++s) {
-      if (down_without_failure[s]) continue;
-      if (!counts_partial && max_runs_down[s] == 0 &&
-          std::ranges::any_of(system->services, &CompiledService::counts_partial_outages))
-        continue;
+      if (down_without_failure[s].contains(kFirstJudgedWeek)) continue;
       EXPECT_EQ(reported[s].contains(element.name), max_runs_down[s] > 0)
           << element.name << " for " << topology.services[s].name << ", down in "
           << max_runs_down[s];
