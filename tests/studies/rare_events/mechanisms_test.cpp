@@ -44,12 +44,10 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
     expect_close(sums_of_ones(a.runs_with_outage), b.extra_measure_sums[kFirstOutagesKey][0],
                  "runs with an outage");
     for (const auto& [cause_id, sums] : a.downtime_by_cause) {
-      // Plain runs may have observed only the short outages of a cause. The heaviest branch goes
-      // to one of several equal causes, and the variance of the others does not show it.
+      // Plain runs may have observed only the short outages of a cause.
       expect_close(sums, b.downtime_by_cause[cause_id],
                    fmt::format("downtime of cause {} of service {}", cause_id, s),
-                   sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s
-                                                            : b.downtime_and_outage_sums.max_x);
+                   sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s : 0.0);
     }
     const std::string service_hours_key(kAvailabilityInServiceHours.key);
     if (a.extra_measure_sums.contains(service_hours_key)) {
@@ -64,12 +62,9 @@ std::string differing_totals(const RunsSummary& plain, RunsSummary branches, int
                  "data losses");
   }
   auto& violations = branches.services.front().extra_measure_sums[kFirstViolationsKey];
-  // Only plain runs judge partial outages.
-  if (std::ranges::none_of(plain.services, &ServiceSummary::has_partial_downtime)) {
-    expect_close(sums_of_ones(plain.runs_missing_availability_slo), violations[0],
-                 "missed availability");
-    expect_close(sums_of_ones(plain.runs_missing_rto), violations[1], "missed rto");
-  }
+  expect_close(sums_of_ones(plain.runs_missing_availability_slo), violations[0],
+               "missed availability");
+  expect_close(sums_of_ones(plain.runs_missing_rto), violations[1], "missed rto");
   expect_close(sums_of_ones(plain.runs_missing_rpo_writes), violations[2], "missed rpo");
   expect_close(sums_of_ones(plain.runs_missing_rpo_time), violations[3], "missed rpo_time");
   return differences;
@@ -112,7 +107,7 @@ TEST(RareEventSampling, SLOW_MatchesPlainRunsForEveryMechanism) {
     if (compare_after(has_enough_runs).empty()) continue;
     // A small sample can miss the runs with large weights. A real bias grows clearer with more
     // runs.
-    const std::uint64_t many_runs = 40 * branches.runs;
+    const std::uint64_t many_runs = 160 * branches.runs;
     EXPECT_EQ(compare_after([&] { return branches.runs >= many_runs; }), "");
   }
   EXPECT_GT(compared, 500);
