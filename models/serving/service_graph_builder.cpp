@@ -50,7 +50,9 @@ bool may_fail_some_requests(const CompiledAnyOf& dependency) {
   };
   return std::ranges::any_of(dependency, [&](const CompiledDependency& option) {
     if (option.component != nullptr) {
+      const auto has_errors = [](const CompiledFailureMode& mode) { return mode.error_share > 0; };
       return !option.component->bad_release_errors.empty() ||
+             std::ranges::any_of(option.component->failure_modes, has_errors) ||
              any_partial(option.component->called_dependencies);
     }
     return any_partial(option.group->called_dependencies) ||

@@ -109,7 +109,8 @@ class WorstSingleFailureCollector {
       spofs_.try_emplace(
           element.name,
           SimulatedSpof{element.component, element.name,
-                        later_year_ ? Message("in year {}, {}", *later_year_, reason) : reason});
+                        later_year_ ? Message("in year {}, {}", *later_year_, reason) : reason,
+                        later_year_.has_value()});
     } else if (outcome.downtime_s > 0 && !later_year_) {
       const auto ended_by = ended_by_for_recovery_step(outcome.awaited_recovery_step);
       SelfRecoveringOutage& longest = self_recovering_outages_[{element.name, ended_by}];

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <set>
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/delayed_repair.hpp"
@@ -47,16 +48,32 @@ void check_self_dependent_repairs(const Topology& topology, Diagnostics& diagnos
   }
 }
 
-/// True if the component is in a group that requests pass. A dependency is only up or down.
+/// True if requests pass the component, or something that they pass calls it. What a switch depends
+/// on, or what a reserve bridges, is only up or down.
 bool answers_requests(const Topology& topology, std::size_t component) {
-  const auto holds_it = [&](std::size_t group) {
-    return contains(topology.leaf_components({true, group}), component);
+  std::vector<ComponentOrGroupRef> pending;
+  const auto call = [&](const std::vector<AnyOfDependency>& clauses) {
+    for (const AnyOfDependency& clause : clauses) append(pending, clause);
   };
-  const auto passes_it = [&](const TopologyService& service) {
-    return std::ranges::any_of(service.groups(), holds_it);
-  };
-  return topology.components[component].is_network_node() &&
-         std::ranges::any_of(topology.services, passes_it);
+  for (const TopologyService& service : topology.services) {
+    for (const std::size_t group : service.groups()) pending.push_back({true, group});
+    call(service.dependencies);
+  }
+  std::set<ComponentOrGroupRef> reached;
+  while (!pending.empty()) {
+    const ComponentOrGroupRef ref = pending.back();
+    pending.pop_back();
+    if (!reached.insert(ref).second) continue;
+    if (ref.is_group) {
+      const TopologyGroup& group = topology.groups[ref.index];
+      append(pending, group.members);
+      if (!group.spec.dependencies.reserve) call(group.dependencies);
+    } else if (const TopologyComponent& caller = topology.components[ref.index];
+               !caller.forwards_traffic && !caller.spec->dependencies.reserve) {
+      call(caller.dependencies);
+    }
+  }
+  return topology.components[component].is_network_node() && reached.contains({false, component});
 }
 
 void check_impact(const Topology& topology, std::size_t c, const FailureSpec& mode,
@@ -69,8 +86,7 @@ void check_impact(const Topology& topology, std::size_t c, const FailureSpec& mo
   const TopologyComponent& component = topology.components[c];
   if (component.is_fleet() || !answers_requests(topology, c)) {
     diagnostics.add_ineffective_key_error(
-        mode.impact,
-        Message("'{}' is in no 'through', so it answers no requests", component.declared_name()));
+        mode.impact, Message("'{}' answers no requests", component.declared_name()));
   }
 }
 

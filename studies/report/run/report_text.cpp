@@ -220,7 +220,12 @@ void merge_standbys_and_sort_by_utilisation(const Topology& topology,
 std::string risks_and_extra_measures_text(const Topology& topology, const ServiceEstimates& s,
                                           const std::string& period, const AnsiStyle& style) {
   std::vector<MeasureEstimate> measures = s.extra_measures;
-  const std::vector<std::string> spofs = spof_names(s);
+  std::vector<std::string> spofs;
+  if (s.single_failures) {
+    for (const SimulatedSpof& spof : s.single_failures->spofs) {
+      if (!spof.is_after_growth) spofs.push_back(spof.name);
+    }
+  }
   for (MeasureEstimate& measured : measures) {
     if (measured.measure->key.starts_with("utilisation"))
       merge_standbys_and_sort_by_utilisation(topology, measured);

@@ -150,6 +150,7 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string mode = !category_text.empty()              ? category_text
                              : !is_component_failure || !is_noun ? word
                              : cause.category.name == "failure"  ? i18n("failures")
+                             : cause.category.name == "outage"   ? i18n("outages")
                              : cause.category.name == "provider" ? i18n("{} outages", word)
                                                                  : i18n("{} failures", word);
     const bool names_work = detail == TriggerDetail::component && !category_text.empty() &&

@@ -219,9 +219,11 @@ class Impact(Case):
         site = self.site(self.PARTS + "services: {site: {through: [app, db]}}")
         self.assert_near(site["downtime_per_year_s"], 0.2 * YEAR_S / (30 * 24 + 1))
 
-    def test_is_refused_where_no_request_arrives(self):
-        text = self.PARTS + "services: {site: {through: app, depends_on: db}}"
-        self.nines("run", [text], exit_code=3)
+    def test_of_a_dependency_fails_the_requests_that_call_it(self):
+        for text in (self.PARTS + "services: {site: {through: app, depends_on: db}}",
+                     self.PARTS.replace("failures: {}", "failures: {}, depends_on: db")
+                     + "services: {site: {through: app}}"):
+            self.assert_near(self.site(text)["downtime_per_year_s"], 0.2 * YEAR_S / (30 * 24 + 1))
 
 
 class LastingOverload(Case):

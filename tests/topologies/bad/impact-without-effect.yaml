@@ -1,8 +1,8 @@
 nines: 1
 components:
-  power: {failures: {sag: {mttf: 90d, mttr: 4h, impact: 20 %}}}
+  host: {failures: {sag: {mttf: 90d, mttr: 4h, impact: 20 %}}}
   web:
-    depends_on: power
+    runs_on: {hosts: host}
     failures: {bug: {mttf: 90d, mttr: 4h, impact: 20 %, destroys_data: true}}
 domains:
   rack: {failures: {heat: {mttf: 1y, mttr: 1h, impact: 20 %}}}
