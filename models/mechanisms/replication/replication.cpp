@@ -574,9 +574,10 @@ class Replication final : public Reaction, private ReplicationQueries {
                               c.variable(config_.has_rival_primary) != 0);
     if (c.variable(config_.has_rival_primary) != 0 && !has_rival) {
       // A loss for good counts all writes, so these too.
-      if (has_any_data(c) || !config_.backups.is_enabled() || config_.backups.any_exists(c))
+      if (has_any_data(c) || !config_.backups.is_enabled() || config_.backups.any_exists(c)) {
         c.add_reward(config_.lost_writes,
                      {1.0, kNone<DistributionId>, config_.rival_primary_writes});
+      }
       zero_fluid_level(c, config_.rival_primary_writes);
     }
     c.set(config_.has_rival_primary, has_rival ? 1 : 0);

@@ -220,12 +220,7 @@ void merge_standbys_and_sort_by_utilisation(const Topology& topology,
 std::string risks_and_extra_measures_text(const Topology& topology, const ServiceEstimates& s,
                                           const std::string& period, const AnsiStyle& style) {
   std::vector<MeasureEstimate> measures = s.extra_measures;
-  std::vector<std::string> spofs;
-  if (s.single_failures) {
-    for (const SimulatedSpof& spof : s.single_failures->spofs) {
-      if (!spof.is_after_growth) spofs.push_back(spof.name);
-    }
-  }
+  const std::vector<std::string> spofs = spof_names(s);
   for (MeasureEstimate& measured : measures) {
     if (measured.measure->key.starts_with("utilisation"))
       merge_standbys_and_sort_by_utilisation(topology, measured);
@@ -240,13 +235,14 @@ std::string risks_and_extra_measures_text(const Topology& topology, const Servic
   const std::string overflow = spofs.size() > kMaxCausesShown
                                    ? fmt::format(" and {} more", spofs.size() - kMaxCausesShown)
                                    : "";
-  return labelled_line("at risk",
-                       style.warning((spofs.size() == 1 ? "always; single point of failure: "
-                                                        : "always; single points of failure: ") +
-                                     strip_failure_domain_prefix(
-                                         join(first_n(spofs, kMaxCausesShown), ", ")) +
-                                     overflow)) +
-         pauses + extra_measures_text(measures, period, style);
+  const bool needs_growth =
+      std::ranges::all_of(s.single_failures->spofs, &SimulatedSpof::is_after_growth);
+  const std::string risk = fmt::format(
+      "{}; single point{} of failure: {}{}", needs_growth ? "once the load has grown" : "always",
+      spofs.size() == 1 ? "" : "s",
+      strip_failure_domain_prefix(join(first_n(spofs, kMaxCausesShown), ", ")), overflow);
+  return labelled_line("at risk", style.warning(risk)) + pauses +
+         extra_measures_text(measures, period, style);
 }
 
 /// Returns the warnings that the confidence interval of the downtime may be too narrow.

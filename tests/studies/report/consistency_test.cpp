@@ -262,8 +262,8 @@ void expect_outputs_agree_for_topology(const std::string& text) {
   const bool has_spof = !std::ranges::all_of(reported, &NameSet::empty);
   EXPECT_EQ(std::regex_search(outputs.summary, std::regex("single points? of failure")), has_spof)
       << outputs.summary;
-  EXPECT_TRUE(reported.size() > 3 ||
-              has_substring(outputs.details, "always; single point") == has_spof)
+  const std::regex spof_risk("(always|once the load has grown); single point");
+  EXPECT_TRUE(reported.size() > 3 || std::regex_search(outputs.details, spof_risk) == has_spof)
       << outputs.details;
   EXPECT_FALSE(std::regex_search(outputs.summary + outputs.details, std::regex("[0-9]e[-+][0-9]")));
   expect_same_objectives(report, outputs);
