@@ -32,7 +32,7 @@ runs() {
     cd "$work"
     export PATH=$prefix/bin:$PATH MANPATH=$prefix/share/man
     unset NINES_LIBRARY NINES_STUDIES
-    says '^Full outages  ' hidden nines run web-shop --runs 128
+    says '^Downtime  ' hidden nines run web-shop --runs 128
     rm -f study.db
     says '5 designs of web-shop' hidden nines study run how-many-web-servers --store study.db
     says 'nines run online-shop' hidden man nines

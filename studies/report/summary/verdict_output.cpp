@@ -15,20 +15,26 @@
 namespace nines::report {
 namespace {
 
+bool has_seen_miss(const ObjectiveEstimate& o) { return 1.0 - o.share_met().value >= 1e-9; }
+
+/// Returns the lower confidence limit if no miss was seen.
+double share_shown_as_met(const ObjectiveEstimate& o) {
+  return has_seen_miss(o) ? o.share_met().value : std::min(o.share_met().low, 1.0 - 1e-9);
+}
+
 std::string met_in_text(const Localiser& i18n, const ObjectiveEstimate& o) {
-  const Estimate met = o.share_met();
-  if (1.0 - met.value >= 1e-9) return share_of_periods_text(i18n, o, met.value);
-  // No miss was seen, so give the lower confidence limit.
-  return i18n("at least {}", share_of_periods_text(i18n, o, std::min(met.low, 1.0 - 1e-9)));
+  const std::string share = share_of_periods_text(i18n, o, share_shown_as_met(o));
+  return has_seen_miss(o) ? share : i18n("at least {}", share);
 }
 
 std::string met_text(const Localiser& i18n, const ObjectiveEstimate& o) {
   if (o.kind == ObjectiveKind::durability) return i18n("met");
   if (o.met_probability.low == 0) return i18n("met on average");
+  if (o.is_slo() && !o.is_of_worst_year)
+    return i18n("met on average, and in {}", met_in_text(i18n, o));
   if (o.is_slo()) {
-    return i18n(o.is_of_worst_year ? "met on average in each year, and in {} or more"
-                                   : "met on average, and in {}",
-                met_in_text(i18n, o));
+    return i18n("met on average in each year, and in {} or more",
+                share_of_periods_text(i18n, o, share_shown_as_met(o)));
   }
   if (!o.is_rto_or_rpo()) return i18n("met in {}", met_in_text(i18n, o));
   return i18n(o.covers.is_all() ? "met on each single event, and in {}"
