@@ -436,9 +436,10 @@ void OutageAttribution::update_impairment(std::size_t service, double t_s,
   const bool is_impaired =
       outage_by_service_[service] != kNoOutage || failed.total() > kOutageShare;
   const std::optional<double> length_s = history.impairment.update(t_s, is_impaired);
-  if (length_s && history.is_impairment_covered && *length_s > *rto_s_of(service))
+  if (length_s && history.is_impairment_covered && *length_s > *rto_s_of(service)) {
     counting_.record_objective_violation(ObjectiveKind::rto, history.impairment_cause_time,
                                          ledger_);
+  }
   history.impairment_cause_time = cause_time;
   if (history.impairment.since_s() == t_s) {
     history.is_impairment_covered =
@@ -486,9 +487,10 @@ void OutageAttribution::end_run(double t_s, Simulator& simulator) {
     }
   }
   for (const OpenOutage& outage : followed) {
-    if (outage.is_impairment && outage.until_s - outage.since_s > outage.rto_s)
+    if (outage.is_impairment && outage.until_s - outage.since_s > outage.rto_s) {
       counting_.record_objective_violation(ObjectiveKind::rto, counting_.counted_cause_time,
                                            ledger_);
+    }
   }
 }
 

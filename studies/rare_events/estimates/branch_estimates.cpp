@@ -181,7 +181,6 @@ class RareEventEstimateReplacer {
 
 /// Returns whether rare-event sampling counts violations of `objective` as the plain runs do.
 bool can_estimate_objective_from_branches(const System& system, const Campaign& campaign,
-                                          const CampaignOutcome& outcome,
                                           const ObjectiveEstimate& objective) {
   // Rare-event sampling does not count violations per service, nor check request objectives.
   const auto service_count =
@@ -248,7 +247,7 @@ Estimates estimate_from_branches(const System& system, const Campaign& campaign,
 
 void refine_objective_probability(const System& system, const Campaign& campaign,
                                   const CampaignOutcome& outcome, ObjectiveEstimate& objective) {
-  if (!can_estimate_objective_from_branches(system, campaign, outcome, objective)) return;
+  if (!can_estimate_objective_from_branches(system, campaign, objective)) return;
   const auto kind = static_cast<std::uint32_t>(objective.kind);
   const KeyedSums& keyed_sums = outcome.rare_event_summary->services.front().extra_measure_sums;
   const Estimate plain = complement_of(objective.met_probability);
