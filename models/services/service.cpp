@@ -87,7 +87,7 @@ class ServiceFunctionCompiler {
     service.has_load = spec.has_load;
     service.measures_write_latency = spec.measures_write_latency;
     service.has_workload = spec.has_workload;
-    service.counts_partial_outages = spec.has_load && !spec.allows_partial_outage;
+    service.counts_partial_outages = spec.has_load && !spec.is_judged_by_time;
     service.may_serve_stale_reads = graph_->services[i].may_serve_stale_reads;
     service.has_response_times =
         spec.has_workload && spec.paths.size() == 1 && !spec.starts_at_queue;

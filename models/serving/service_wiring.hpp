@@ -45,6 +45,7 @@ struct ServiceWiring {
   bool has_load = false;  ///< a workload, or else `kEvenLoad_per_s`
   bool has_workload = false;
   double min_served_share = 0.0;
+  bool is_judged_by_time = false;      ///< requests that fail while it is up are no downtime
   bool allows_partial_outage = false;  ///< shards may fail while the total meets `min_served_share`
   /// Each level of the load profile: a signal that is true while it applies, and its load factor.
   std::vector<std::pair<SignalId, double>> load_profile_levels;

@@ -434,7 +434,8 @@ class TopologyCompiler {
     consumer.parent_service_index = parent;
     consumer.has_load = spec.has_load;
     consumer.has_workload = spec.has_workload;
-    consumer.allows_partial_outage = true;  // what it does not take waits in the queue
+    // What it does not take waits in the queue.
+    consumer.is_judged_by_time = consumer.allows_partial_outage = true;
     consumer.starts_at_queue = true;
     consumer.load_profile_levels = spec.load_profile_levels;
     consumer.surge_and_growth_factors = spec.surge_and_growth_factors;
@@ -499,7 +500,8 @@ class TopologyCompiler {
       spec.has_workload = service.has_workload();
       spec.has_load = spec.has_workload || needs_even_load(topology_, system_, service);
       spec.min_served_share = *service.spec.serves_at_least;
-      spec.allows_partial_outage = service.spec.serves_at_least.is_explicit();
+      spec.is_judged_by_time = service.spec.serves_at_least.is_explicit();
+      spec.allows_partial_outage = spec.min_served_share > 0;
       const std::vector<std::vector<std::size_t>> paths_of_class = add_request_paths(service, spec);
       compile_dependencies(service.dependencies, topology_.components[service.client_component],
                            "service/" + service.name, spec.network_dependencies,

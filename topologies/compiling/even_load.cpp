@@ -60,14 +60,9 @@ class PartialFailureFinder {
 
 bool needs_even_load(const Topology& topology, const System& system,
                      const TopologyService& service) {
-  const auto has_path = [&](const auto& predicate) {
-    return std::ranges::any_of(service.paths, predicate);
-  };
-  if (has_path([](const RequestPath& path) { return path.queue.has_value(); })) return false;
-  if (service.spec.serves_at_least.is_explicit()) {
-    return *service.spec.serves_at_least > 0 ||
-           has_path([](const RequestPath& path) { return !path.shard.empty(); });
-  }
+  if (std::ranges::any_of(service.paths, [](const RequestPath& p) { return p.queue.has_value(); }))
+    return false;
+  if (service.spec.serves_at_least.is_explicit()) return *service.spec.serves_at_least > 0;
   PartialFailureFinder finder(topology, system);
   return finder.can_fail_partly(service.dependencies) ||
          std::ranges::any_of(service.groups(), [&](std::size_t g) {

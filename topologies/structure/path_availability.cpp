@@ -371,8 +371,8 @@ bool StructureFunction::is_path_available(const RequestPath& path, const Termina
 
 /// True if all paths are available or, with `serves_at_least`, enough of both reads and writes.
 bool StructureFunction::are_paths_available(const TerminalPredicates& state) const {
-  const SpecKey& min_served_setting = service_.spec.serves_at_least;
-  const bool allows_partial = min_served_setting.is_explicit();
+  const double min_fraction = *service_.spec.serves_at_least;
+  const bool allows_partial = min_fraction > 0;
   std::map<RequestClass, std::pair<double, double>> rates;  // (offered, served) per second
   for (const RequestPath& path : service_.paths) {
     if (!carries_load(service_, path)) continue;
@@ -386,7 +386,6 @@ bool StructureFunction::are_paths_available(const TerminalPredicates& state) con
   constexpr double kTolerance = 1e-9;
   return std::all_of(rates.begin(), rates.end(), [&](const auto& entry) {
     const auto& [offered_per_s, served_per_s] = entry.second;
-    const double min_fraction = *service_.spec.serves_at_least;
     return !allows_partial ||
            (served_per_s > 0 && served_per_s >= min_fraction * offered_per_s * (1 - kTolerance));
   });

@@ -35,6 +35,10 @@ TEST(Shards, AreAllRequiredUnlessAMinServedShareIsSet) {
       1.0 - kNodeUnavailability * kNodeUnavailability;  // a shard is up if either of its nodes is
   EXPECT_NEAR(exact_availability(leaderless_yaml(6, keys)), p * p * p, 1e-12);
   EXPECT_NEAR(exact_availability(leaderless_yaml(6, keys, load)), p * p * p, 1e-12);
+  for (const std::string& workload : {load, std::string()}) {
+    EXPECT_NEAR(exact_availability(leaderless_yaml(6, keys, workload + ", serves_at_least: 0 %")),
+                p * p * p, 1e-12);
+  }
   EXPECT_NEAR(exact_availability(leaderless_yaml(6, keys, load + ", serves_at_least: 60 %")),
               p * p * p + 3 * p * p * (1 - p), 1e-12);
   EXPECT_NEAR(exact_availability(leaderless_yaml(6, keys, load + ", serves_at_least: 30 %")),
