@@ -18,6 +18,7 @@ constexpr std::size_t kMinBatchesForError = 4;
 constexpr std::uint64_t kMinPlainRunsWithDowntime = 300;
 constexpr double kMinShareSeenByPlainRuns = 0.7;
 constexpr double kCpuPerAdaptedPlan_s = 0.005;
+constexpr double kTolerableExcessOfCpu = 2.0;  // of a batch, as a factor on its estimate
 
 /// True if the plain runs saw most of the downtime, and often. They are then far cheaper.
 bool are_plain_runs_enough(const CampaignOutcome& nominal, std::size_t service) {
@@ -52,10 +53,10 @@ InputTrials::InputTrials(const LoadResult& loaded, const Campaign& campaign,
   cpu_per_load_s_ = estimated_load_cpu_s(topology) +
                     (runs_per_batch_.rare_event > 0 ? kCpuPerAdaptedPlan_s : 0.0);
   // The first runs of a block follow the most excursions, so a short batch can cost much more.
-  if (campaign.steady_state && runs_per_batch_.rare_event > 0) {
+  if (runs_per_batch_.rare_event > 0) {
     const std::atomic<bool> never(false);
     simulate(trials_.front(), 1, campaign.interrupted != nullptr ? *campaign.interrupted : never);
-    cpu_per_batch_s_ = std::max(cpu_per_batch_s_, trials_.front().rare_event_cpu_s);
+    update_cpu_per_batch({0}, campaign.steady_state ? 1.0 : kTolerableExcessOfCpu);
   }
 }
 
@@ -71,13 +72,27 @@ InputTrials::Id InputTrials::add(std::map<std::uint32_t, std::string> text_by_of
   return trials_.size() - 1;
 }
 
+/// Other inputs, such as longer repairs, can make the branches far more costly.
+void InputTrials::update_cpu_per_batch(const std::vector<Id>& trials, double tolerable_excess) {
+  double cpu_s = 0.0;
+  double batches = 0.0;
+  for (const Id id : trials) {
+    cpu_s += trials_[id].rare_event_cpu_s;
+    batches += static_cast<double>(trials_[id].means.size());
+  }
+  if (cpu_s > tolerable_excess * batches * cpu_per_batch_s_) cpu_per_batch_s_ = cpu_s / batches;
+}
+
 bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
   if (trials.empty()) return true;
   trials.push_back(0);
   const auto simulate_one = [&](std::size_t task, const std::atomic<bool>& cancelled) {
     simulate(trials_[trials[task]], batch_count, cancelled);
   };
-  return run_parallel_tasks(trials.size(), campaign_.threads, campaign_.interrupted, simulate_one);
+  if (!run_parallel_tasks(trials.size(), campaign_.threads, campaign_.interrupted, simulate_one))
+    return false;
+  update_cpu_per_batch(trials, kTolerableExcessOfCpu);
+  return true;
 }
 
 void InputTrials::simulate(Trial& trial, std::size_t batch_count,

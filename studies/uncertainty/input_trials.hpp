@@ -37,7 +37,7 @@ class InputTrials {
 
   /// Returns nullopt if the trial's topology is invalid. `measure` indexes the constructor's list.
   std::optional<TrialRatio> ratio(Id trial, std::size_t measure) const;
-  /// Estimated from the nominal outcome, so they are the same on every machine.
+  /// Estimated from counts of events, so they are the same on every machine.
   double cpu_per_batch_s() const { return cpu_per_batch_s_; }
   double cpu_per_load_s() const { return cpu_per_load_s_; }
 
@@ -53,6 +53,7 @@ class InputTrials {
     double rare_event_cpu_s = 0.0;  ///< estimated, of all its batches
   };
   void simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
+  void update_cpu_per_batch(const std::vector<Id>& trials, double tolerable_excess);
 
   const LoadResult& loaded_;
   Campaign campaign_;
