@@ -126,6 +126,8 @@ nas:
         mttr: "round: from a restart to moving the disks into a replacement that is delivered after a weekend"
 
 # Disks. The repair time covers replacing the drive, not rebuilding its data.
+# `read_errors` is the default of a group of such disks: one sector in 10^17 bits, by the product
+# brief of the Samsung PM9A3 (secondary source). Other disks have the language's default.
 
 hard-disk:
   about: Hard disk, failed and taken out of service
@@ -142,6 +144,7 @@ hard-disk:
 ssd:
   about: SSD in a server, failed and taken out of service
   kind: volume
+  read_errors: 1e-17
   failures:
     disk:
       afr: 1 % (0.5 %..2.7 %)
@@ -154,6 +157,7 @@ ssd:
 ssd-enterprise:
   about: SSD in a storage array, failure that needs a replacement
   kind: volume
+  read_errors: 1e-17
   failures:
     disk:
       afr: 0.22 % (0.07 %..1.2 %)

@@ -55,6 +55,7 @@ struct CompiledFailureMode {
 
 struct CompiledComponent;
 struct CompiledGroup;
+struct KeyRing;
 struct StoragePool;
 
 /// A dependency on a component or on a group. Exactly one pointer is set.
@@ -187,6 +188,8 @@ struct CompiledGroup {
     SignalId has_caught_up = kNone<SignalId>;
     /// False while the member runs but may not serve until it has caught up; kNone: never.
     SignalId not_catching_up = kNone<SignalId>;
+    /// False while the host of a disk is cut off from the others; kNone: links do not matter.
+    SignalId is_connected = kNone<SignalId>;
     VariableId active =
         kNone<VariableId>;  ///< not 0 while active or in rotation; kNone: always active
     /// Not 0 while the load balancer sends the member its share of requests, including retries on
@@ -221,7 +224,10 @@ struct CompiledGroup {
   int min_healthy = 1;
   /// If not 0, each consecutive set of this many members needs `min_healthy` of them (RAID 10).
   std::size_t members_per_set = 0;
+  bool is_disk_array = false;
   std::vector<double> disk_sizes_bytes;  ///< by member of a disk array; empty: unknown
+  double mean_fill = 1.0;                ///< of a disk array over its lifetime; 1: unknown
+  double read_errors_per_bit = 0.0;      ///< the mean over its disks
   std::shared_ptr<StoragePool> pool;     ///< null unless the group is a storage pool
   /// A second group with the same members, which reads or a queue's consumers use if their
   /// availability requirements differ from those of writes; otherwise null.
@@ -240,6 +246,7 @@ struct CompiledGroup {
   ReplicaPlacement key_placement = {};  ///< used if a key's replicas may be on any member
   /// Set in the first shard, if keys may be on any member: all shards as one group, for routing.
   std::unique_ptr<CompiledGroup> merged_shards;
+  std::shared_ptr<const KeyRing> key_ring;  ///< set in each such shard that can lose its data
   /// Settings of a group with active and standby members.
   struct ActiveStandbyRoles {
     int active_count = 0;            ///< target number of active members; 0: no standbys, all serve
@@ -328,6 +335,9 @@ struct CompiledGroup {
     /// happen.
     MeasureId unrecoverable_losses = kNone<MeasureId>;
     SignalId has_data = kNone<SignalId>;  ///< false while all replicas are lost; kNone: never
+    /// The share of the keys whose writes the loss of this instant affects; kNone: always all.
+    MeasureId lost_key_share = kNone<MeasureId>;
+    SignalId all_shards_have_data = kNone<SignalId>;  ///< kNone: the group is no shard
     /// Counters of writes, of which `share` will be lost, and so counts as lost when a run ends.
     struct DoomedWrites {
       FluidId writes{};

@@ -41,6 +41,38 @@ PoolLayout::PoolLayout(std::vector<Disk> disks, RedundancyScheme scheme, std::si
   }
 }
 
+PoolLayout PoolLayout::of_blocks(std::vector<Disk> disks, RedundancyScheme scheme,
+                                 double block_bytes, double data_bytes) {
+  PoolLayout layout(std::move(disks), scheme, 0);
+  const double count =
+      std::ceil(std::min(data_bytes, layout.usable_bytes_) / (block_bytes * scheme.data_pieces));
+  layout.group_count_ = static_cast<std::size_t>(std::clamp(count, 1.0, 1e15));
+  std::vector<BlockPlacement::Disk> places;
+  for (const Disk& disk : layout.disks_) places.push_back({disk.domain, disk.rack});
+  layout.blocks_.emplace(std::move(places), scheme.data_pieces, scheme.width(), count);
+  return layout;
+}
+
+void PoolLayout::for_each_worst_hit_block(std::uint32_t disk, const DiskList& missing,
+                                          const DiskList& moved,
+                                          const std::function<void(const Pieces&)>& visit) const {
+  const auto may_join = [&](const Pieces& pieces, std::uint32_t d) {
+    return std::ssize(pieces) < scheme_.width() && blocks_->may_join(pieces, d) &&
+           !std::ranges::binary_search(moved, d);
+  };
+  Pieces pieces{disk};
+  for (const std::uint32_t d : missing) {
+    if (may_join(pieces, d)) pieces.push_back(d);
+  }
+  visit(pieces);
+  for (std::uint32_t d = 0; d < disks_.size(); ++d) {
+    if (!may_join(pieces, d)) continue;
+    pieces.push_back(d);
+    visit(pieces);
+    pieces.pop_back();
+  }
+}
+
 std::span<const std::uint32_t> PoolLayout::home_disks(std::size_t group) const {
   const auto width = static_cast<std::size_t>(scheme_.width());
   return std::span(home_disks_).subspan(group * width, width);
@@ -75,17 +107,33 @@ PoolLayout::Pieces PoolLayout::pieces_of(std::size_t group, const DiskList& move
   return pieces;
 }
 
-/// True only for the first moved disk of `group` as `from`, so that a group is visited once.
-bool PoolLayout::has_received_piece(std::uint32_t disk, std::size_t group, std::uint32_t from,
-                                    const DiskList& moved) const {
-  const std::span<const std::uint32_t> home = home_disks(group);
+void PoolLayout::for_each_group_on(const DiskList& disks, const DiskList& missing,
+                                   const DiskList& moved,
+                                   const std::function<void(const Pieces&)>& visit) const {
   const auto is_moved = [&](std::uint32_t d) { return std::ranges::binary_search(moved, d); };
-  return *std::ranges::find_if(home, is_moved) == from && !contains(home, disk) &&
-         contains(pieces_of(group, moved), disk);
+  const auto is_wanted = [&](std::uint32_t d) {
+    return std::ranges::binary_search(disks, d) && !is_moved(d);
+  };
+  for (const std::uint32_t disk : disks) {
+    if (is_moved(disk)) continue;
+    if (blocks_) for_each_worst_hit_block(disk, missing, moved, visit);
+    for (const std::uint32_t group : groups_by_disk_[disk]) visit(pieces_of(group, moved));
+  }
+  if (std::ranges::none_of(disks, is_wanted)) return;
+  for (const std::uint32_t from : moved) {
+    for (const std::uint32_t group : groups_by_disk_[from]) {
+      const std::span<const std::uint32_t> home = home_disks(group);
+      if (*std::ranges::find_if(home, is_moved) != from || std::ranges::any_of(home, is_wanted))
+        continue;
+      if (const Pieces pieces = pieces_of(group, moved); std::ranges::any_of(pieces, is_wanted))
+        visit(pieces);
+    }
+  }
 }
 
 bool PoolLayout::any_group_lacks_more_than(int limit, const DiskList& missing,
                                            const DiskList& moved) const {
+  if (blocks_) return blocks_->has_pieces_on(limit + 1, {missing.data(), missing.size()});
   // A placement group has at most one piece in each domain, which decides most states.
   Pieces domains;
   for (std::size_t i = 0; i < missing.size() && std::ssize(domains) <= limit; ++i) {
@@ -111,6 +159,18 @@ bool PoolLayout::any_group_lacks_more_than(int limit, const DiskList& missing,
     for (const std::uint32_t group : groups_by_disk_[absent[i]]) counts[group] = 0;
   }
   return is_found;
+}
+
+double PoolLayout::share_of_groups_lacking(int count, std::uint32_t disk, const DiskList& missing,
+                                           const DiskList& moved) const {
+  if (std::ssize(missing) < count) return 0.0;
+  if (blocks_) return blocks_->share_with_pieces_on(count, disk, {missing.data(), missing.size()});
+  const auto is_missing = [&](std::uint32_t d) { return std::ranges::binary_search(missing, d); };
+  double groups = 0.0;
+  for_each_group_on({disk}, missing, moved, [&](const Pieces& pieces) {
+    groups += std::ranges::count_if(pieces, is_missing) >= count ? 1.0 : 0.0;
+  });
+  return groups / static_cast<double>(group_count_);
 }
 
 double PoolLayout::usable_bytes(const DiskTest& is_in_use) const {

@@ -13,7 +13,9 @@
 #include <vector>
 
 #include <boost/container/small_vector.hpp>
-#include <boost/container/static_vector.hpp>
+
+#include <optional>
+#include "models/compiled/block_placement.hpp"
 
 namespace nines {
 
@@ -28,45 +30,50 @@ struct RedundancyScheme {
 
 class PoolLayout {
  public:
-  static constexpr int kMaxWidth = 32;
+  static constexpr int kMaxWidth = BlockPlacement::DiskSet::static_capacity;
 
   struct Disk {
     double size_bytes = 1.0;   ///< 1 for every disk if the sizes are not given
     std::uint32_t domain = 0;  ///< no placement group has two pieces in one domain
+    std::uint32_t rack = 0;    ///< matters only to blocks
   };
   /// The disks that hold the pieces of one placement group, as indices into `disks()`.
-  using Pieces = boost::container::static_vector<std::uint32_t, kMaxWidth>;
+  using Pieces = BlockPlacement::DiskSet;
   using DiskList = boost::container::small_vector<std::uint32_t, 64>;  ///< in ascending order
   using DiskTest = std::function<bool(std::uint32_t)>;
 
   /// The domains must be numbered from 0 without gaps, and be at least as many as the pieces.
   PoolLayout(std::vector<Disk> disks, RedundancyScheme scheme, std::size_t group_count);
+  /// Returns a layout in which each block is a placement group. `data_bytes` may be infinite.
+  static PoolLayout of_blocks(std::vector<Disk> disks, RedundancyScheme scheme, double block_bytes,
+                              double data_bytes);
+  /// If set, the placement groups are not listed, and `pieces_of` must not be called.
+  const std::optional<BlockPlacement>& blocks() const { return blocks_; }
 
   const std::vector<Disk>& disks() const { return disks_; }
   const RedundancyScheme& scheme() const { return scheme_; }
   std::size_t domain_count() const { return domain_count_; }
   std::size_t group_count() const { return group_count_; }
   /// Returns the number of pieces on `disk` while every disk is in use.
-  std::size_t piece_count(std::uint32_t disk) const { return groups_by_disk_[disk].size(); }
+  std::size_t piece_count(std::uint32_t disk) const {
+    return blocks_ ? group_count_ : groups_by_disk_[disk].size();
+  }
 
   /// `moved` are the disks whose pieces have been rebuilt elsewhere.
   Pieces pieces_of(std::size_t group, const DiskList& moved = {}) const;
 
-  /// Calls `visit(pieces)` once for each placement group with a piece on `disk`.
-  template <class Visit>
-  void for_each_group_on(std::uint32_t disk, const DiskList& moved, const Visit& visit) const {
-    if (std::ranges::binary_search(moved, disk)) return;
-    for (const std::uint32_t group : groups_by_disk_[disk]) visit(pieces_of(group, moved));
-    for (const std::uint32_t other : moved) {
-      for (const std::uint32_t group : groups_by_disk_[other]) {
-        if (has_received_piece(disk, group, other, moved)) visit(pieces_of(group, moved));
-      }
-    }
-  }
+  /// Calls `visit(pieces)` for each placement group with a piece on `disks`; once if they are in
+  /// one domain. Of blocks, it visits only those with many pieces on `missing` disks, and gives one
+  /// further piece of each.
+  void for_each_group_on(const DiskList& disks, const DiskList& missing, const DiskList& moved,
+                         const std::function<void(const Pieces&)>& visit) const;
 
   /// True if a placement group has more than `limit` pieces on the `missing` disks.
   bool any_group_lacks_more_than(int limit, const DiskList& missing,
                                  const DiskList& moved = {}) const;
+  /// Returns the share of the groups with at least `count` pieces on `missing`, one on `disk`.
+  double share_of_groups_lacking(int count, std::uint32_t disk, const DiskList& missing,
+                                 const DiskList& moved) const;
 
   /// Returns the most data that fits on the disks for which `is_in_use` is true. A domain holds at
   /// most one piece of each placement group, so an oversized domain cannot be filled.
@@ -82,9 +89,9 @@ class PoolLayout {
   double fill_of_fullest_disk(double data_bytes, const DiskTest& is_in_use) const;
 
  private:
+  void for_each_worst_hit_block(std::uint32_t disk, const DiskList& missing, const DiskList& moved,
+                                const std::function<void(const Pieces&)>& visit) const;
   std::span<const std::uint32_t> home_disks(std::size_t group) const;
-  bool has_received_piece(std::uint32_t disk, std::size_t group, std::uint32_t from,
-                          const DiskList& moved) const;
   void complete(std::size_t group, std::uint64_t first_draw, const DiskList& moved,
                 Pieces& pieces) const;
 
@@ -96,6 +103,7 @@ class PoolLayout {
   std::vector<double> cumulative_bytes_;   ///< by disk
   std::vector<std::uint32_t> home_disks_;  ///< by placement group, then by piece
   std::vector<std::vector<std::uint32_t>> groups_by_disk_;
+  std::optional<BlockPlacement> blocks_;
 };
 
 }  // namespace nines

@@ -100,6 +100,10 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
     binding_by_measure_[index(compiled.unrecoverable_losses)] = {
         EventBinding::Event::unrecoverable_loss, row, 0};
   }
+  if (compiled.lost_key_share != kNone<MeasureId>) {
+    binding_by_measure_[index(compiled.lost_key_share)] = {EventBinding::Event::lost_key_share, row,
+                                                           0};
+  }
   write_tally_by_group_[g] = row;
   write_tallies_.push_back(std::move(tally));
 }
@@ -484,6 +488,9 @@ void GroupAndSessionObserver::on_reward(const ObserverRunView& snapshot, Measure
       if (in_measurement_window_ && covered_events_.contains(snapshot.root_cause))
         write_tallies_[binding.tally_index].unrecoverable_losses_at_s.push_back(snapshot.time_s);
       return;
+    case EventBinding::Event::lost_key_share:
+      return write_tallies_[binding.tally_index].history.set_lost_key_share(snapshot.time_s,
+                                                                            amount);
     case EventBinding::Event::lost_sessions:
       return record_session_loss(session_tallies_[binding.tally_index], snapshot.time_s, amount);
     default:

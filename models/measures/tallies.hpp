@@ -68,6 +68,7 @@ class GroupAndSessionObserver final : public Observer {
       lost_writes,
       data_loss,
       unrecoverable_loss,
+      lost_key_share,
       leader_failed,
       stockout,
       extra_measure

@@ -5,6 +5,7 @@
 namespace nines {
 
 void WriteRateHistory::reset(double t_s) {
+  partial_loss_ = {};
   rate_changes_.clear();
   ++version_;
   source_ = nullptr;
@@ -14,6 +15,7 @@ void WriteRateHistory::reset(double t_s) {
 }
 
 void WriteRateHistory::copy_from(const WriteRateHistory& other) {
+  partial_loss_ = {};
   const bool continues = source_ == &other && source_version_ == other.version_;
   rate_changes_.resize(continues ? immutable_prefix_size_ : 0);
   rate_changes_.insert(rate_changes_.end(), other.rate_changes_.begin() + std::ssize(rate_changes_),
@@ -38,6 +40,7 @@ void WriteRateHistory::set_write_rate(double t_s, double writes_per_s) {
 }
 
 double WriteRateHistory::recovery_point_s(double lost_write_count, double t_s) const {
+  if (t_s == partial_loss_.t_s) lost_write_count /= partial_loss_.key_share;
   auto it = std::partition_point(rate_changes_.begin(), rate_changes_.end(),
                                  [&](const RateChange& change) { return change.t_s < t_s; });
   if (it == rate_changes_.begin()) return 0.0;

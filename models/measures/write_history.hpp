@@ -17,7 +17,9 @@ class WriteRateHistory {
   void copy_from(const WriteRateHistory& other);
   /// Sets the rate at which writes are acknowledged from `t_s` on.
   void set_write_rate(double t_s, double writes_per_s);
-  /// Returns the time spanned by the last `lost_write_count` writes before `t_s`.
+  /// Says that a loss at `t_s` affects only this share of the keys.
+  void set_lost_key_share(double t_s, double share) { partial_loss_ = {t_s, share}; }
+  /// Returns the time spanned by the last `lost_write_count` writes to those keys before `t_s`.
   double recovery_point_s(double lost_write_count, double t_s) const;
 
   /// Sets the rate at which former primaries acknowledge writes during a split brain.
@@ -51,6 +53,11 @@ class WriteRateHistory {
     std::optional<SplitBrainIncident> incident = {};
   };
   LastSplitBrain last_split_brain_;
+  struct PartialLoss {
+    double t_s = -1.0;
+    double key_share = 1.0;
+  };
+  PartialLoss partial_loss_;
   double split_brain_writes_ = 0.0;
   double split_brain_counted_until_s_ = 0.0;
   double split_brain_writes_per_s_ = 0.0;

@@ -19,7 +19,7 @@ void check_disk_sizes(const GroupValidator& validator) {
   };
   const auto without_size = std::ranges::find_if_not(group.members, has_size);
   const bool needs_sizes =
-      s.rebuild_bytes_per_s || s.data_bytes || std::ranges::any_of(group.members, has_size);
+      s.rebuild_bytes_per_s || s.data_bytes || s.block_size_bytes || has_disk_sizes(group);
   if (without_size == group.members.end() || !needs_sizes) return;
   validator.report(s.members.value_span,
                    Message("'{}' has no 'disk_size', so the size of group '{}' is unknown",
@@ -36,8 +36,23 @@ Parameter rebuild_key(std::string help) {
   return key;
 }
 
-std::vector<Parameter> array_size_keys() {
-  return {quantity("disk_size", Dimension::size,
+std::vector<Parameter> array_keys() {
+  Parameter read_errors =
+      parameter(
+          "read_errors", ValueType::number,
+          "Unrecoverable read errors per bit read. An error in a rebuild without redundancy loses "
+          "an array with a `level`, and otherwise one file or object. Requires `disk_size`. "
+          "Default, from data sheets: 1e-17 for the catalogue's SSDs, otherwise 1e-15.")
+          .labelled("read error rate");
+  read_errors.max = 1.0;
+  read_errors.max_exclusive = true;
+  return {random_time_key("catch_up",
+                          "Time that a disk needs, once it is back, to get the writes that it has "
+                          "missed. Until then it serves nothing, and cannot replace a lost disk. "
+                          "Default: none, if enough current disks are there.")
+              .labelled("catch-up time"),
+          read_errors,
+          quantity("disk_size", Dimension::size,
                    "Size of each disk that has no `disk_size` of its own.")
               .labelled("disk size")
               .above_zero(),
@@ -50,10 +65,21 @@ double disk_size_bytes(const GroupSpec& group, const ComponentSpec& disk) {
   return disk.disk_size_bytes.value_or(group.disk_size_bytes.value_or(0.0));
 }
 
+bool has_disk_sizes(const GroupFacts& group) {
+  return group.spec->disk_size_bytes.has_value_or_is_invalid() ||
+         std::ranges::any_of(group.members, [](const MemberFacts& disk) {
+           return !disk.is_group() && disk.spec->disk_size_bytes.has_value_or_is_invalid();
+         });
+}
+
 void check_array_disks(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
   const GroupFacts& group = validator.group();
   const bool is_raid = s.policy.is("raid");
+  if (s.read_errors.value_or(0.0) > 0 && !has_disk_sizes(group)) {
+    validator.report(s.read_errors, "'read_errors' needs 'disk_size'",
+                     hint_to_write("write {} beside it", "disk_size: 4TB"));
+  }
   for (const MemberFacts& disk : group.members) {
     if (disk.is_group()) {
       validator.report(

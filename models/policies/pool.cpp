@@ -3,6 +3,7 @@
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/growth.hpp"
 #include "models/mechanisms/replication/backups.hpp"
+#include "models/mechanisms/replication/pool_rebuilder.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "models/policies/array_rules.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -32,6 +33,10 @@ void check_pool_scheme(const GroupValidator& validator) {
 
 void check_pool(const GroupValidator& validator) {
   check_pool_scheme(validator);
+  if (validator.spec().block_size_bytes) {
+    validator.report_no_effect(validator.spec().placement_groups, "each block is placed by itself");
+    validator.report_no_effect(validator.spec().catch_up, "a block never changes");
+  }
   check_array_backups(validator);
   check_array_disks(validator);
 }
@@ -73,6 +78,12 @@ std::vector<Parameter> pool_keys() {
                 "Number of placement groups. Default, like Ceph's autoscaler: the power of two "
                 "that is nearest to 100 pieces for each disk.")
               .labelled("placement groups"),
+          quantity("block_size", Dimension::size,
+                   "Size of the blocks of HDFS, which replace the placement groups. Each block "
+                   "picks its own hosts, with three copies in two racks, and misses no writes. "
+                   "`min_healthy` then defaults to the data pieces.")
+              .labelled("block size")
+              .above_zero(),
           names("across", {NameKind::component, NameKind::domain},
                 "Failure domains, hosts or disks of which none holds two pieces of a placement "
                 "group. Default: the hosts of the disks, or else their smallest failure domains."),
@@ -91,7 +102,7 @@ std::vector<Parameter> pool_keys() {
               .labelled("restore time")
               .by_default("1d", "a round estimate")
               .allow_crew()});
-  append(keys, array_size_keys());
+  append(keys, array_keys());
   append(keys, backup_keys());
   return keys;
 }
@@ -111,7 +122,7 @@ Policy pool_policy() {
   policy.has_placement_groups = true;
   policy.extra_measures = {&kUnrecoverableLossesPerYear};
   policy.prepare = prepare_storage_pool;
-  policy.add_reactions = compile_storage_pool;
+  policy.add_reactions = add_pool_reaction;
   policy.validate = check_pool;
   policy.make_cut_set_model = pool_cut_set_model;
   return policy;

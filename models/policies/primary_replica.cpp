@@ -266,7 +266,6 @@ void add_replication_variables(ReplicationConfig& config, const std::string& gro
   config.lag_allows_failover = model.add_variable({group + "/newest there", 0, 1, 1});
   config.rival_primary_writes = model.add_fluid({group + "/doomed", 0.0, kInfinite, 0.0});
   config.lost_writes = model.add_measure(group + "/lost writes");
-  config.total_data_loss_count = model.add_measure(group + "/data losses");
   config.primary_failure_count = model.add_measure(group + "/primary failed");
 }
 
@@ -364,7 +363,7 @@ void prepare_primary_replica(CompiledGroup& group, const GroupSpec& spec, ModelB
   }
   config.waits_for_hung_replica = replication.waits_for_hung.is(true);
   add_replication_variables(config, group.name, model);
-  group.replication_measures = {config.lost_writes, config.total_data_loss_count};
+  group.replication_measures = {config.lost_writes, model.add_measure(group.name + "/data losses")};
   group.replication_measures->loses_split_writes = config.promotes_standby;
   group.replication_measures->clients_leave_former_primary = spec.has_lingering_clients();
   group.replication_measures->max_mean_lag_s = longest_lag_s;

@@ -48,10 +48,14 @@ RaidLayout raid_layout(const GroupSpec& spec, std::size_t disks) {
                                          : 2;
   layout.needed_to_write = layout.needed_to_read =
       std::max(spec.min_healthy.value_or(1), layout.data_disks());
+  layout.needed_for_recent_writes = layout.data_disks();
   // Two halves of the hosts must not both take writes (MinIO, `defaultWQuorum`).
   if (spec.parity && spec.spans_hosts && !is_raidz(spec) && !spec.min_healthy) {
     layout.needed_to_write =
         std::max(layout.needed_to_read, static_cast<int>(layout.set_size) / 2 + 1);
+    // A new object gets one more parity piece for each absent disk, up to half of the set.
+    layout.needed_for_recent_writes =
+        std::min(layout.data_disks(), static_cast<int>(layout.set_size + 1) / 2);
   }
   return layout;
 }

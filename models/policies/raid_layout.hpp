@@ -16,6 +16,7 @@ struct RaidLayout {
   int tolerated_losses = 1;  ///< disks that each set can lose without losing data
   int needed_to_read = 1;    ///< disks of each set
   int needed_to_write = 1;
+  int needed_for_recent_writes = 1;  ///< to read what was written while other disks were away
   int data_disks() const { return static_cast<int>(set_size) - tolerated_losses; }
 };
 RaidLayout raid_layout(const GroupSpec& spec, std::size_t disks);

@@ -164,10 +164,12 @@ struct GroupSpec : MapSpec {
   TimeField rebuild = key("rebuild");
   Field<double> rebuild_bytes_per_s = key("rebuild");
   TimeField restore = key("restore");
+  TimeField catch_up = key("catch_up");
   KeywordField<RebuildOrder> rebuilds = key("rebuilds");
   Field<double> read_errors = key("read_errors");
   Field<double> disk_size_bytes = key("disk_size");
   Field<double> record_size_bytes = key("record_size");
+  Field<double> block_size_bytes = key("block_size");
   bool spans_hosts = false;  ///< no key: true if the disks turn out to be in several servers
   Field<int> monitors = key("monitors");
   Field<double> data_bytes = key("data");

@@ -12,6 +12,7 @@
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "studies/assessment/bottleneck.hpp"
 #include "studies/estimate/single_failures.hpp"
+#include "topologies/assumptions/assumptions.hpp"
 #include "topologies/features/costs.hpp"
 #include "topologies/features/fill.hpp"
 #include "topologies/features/fleets.hpp"
@@ -248,7 +249,7 @@ RuleVerdicts judge_sizes(const Topology& topology) {
   return verdicts;
 }
 
-RuleVerdict judge_spofs(const Topology& topology) {
+RuleVerdict judge_spofs_as_written(const Topology& topology) {
   constexpr std::size_t kMaxNames = 4;
   const std::vector<std::string> names = simulated_spof_names(topology);
   if (names.empty()) return {PurchaseRule::no_spof};
@@ -257,6 +258,20 @@ RuleVerdict judge_spofs(const Topology& topology) {
                    "{} are single points of failure"},
                   join(first_n(names, kMaxNames), ", ") + (names.size() > kMaxNames ? ", …" : "")),
           static_cast<double>(names.size())};
+}
+
+RuleVerdict judge_spofs(const Topology& topology) {
+  const RuleVerdict verdict = judge_spofs_as_written(topology);
+  const auto omits_monitors = [](const auto& g) { return g.pool_layout && !g.spec.monitors; };
+  if (!verdict.is_met || std::ranges::none_of(topology.groups, omits_monitors)) return verdict;
+  std::vector<Assumption> assumptions = find_assumptions(topology);
+  std::erase_if(assumptions,
+                [](const Assumption& a) { return a.keys[0].path.back() != "monitors"; });
+  const RuleVerdict typical = judge_spofs_as_written(with_typical_values(topology, assumptions));
+  if (typical.is_met) return verdict;
+  return {.rule = verdict.rule,
+          .finding = Message("with typical monitors, {}", typical.finding),
+          .is_withheld = true};
 }
 
 RuleVerdict judge_budget(const Topology& topology) {

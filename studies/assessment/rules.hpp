@@ -25,7 +25,13 @@ struct RuleVerdict {
   Message name = {};                          ///< "N+1" or "80 % limit"
   std::string value_that_is_met = {};         ///< for the rule's key, in YAML; empty: there is none
 
-  VerdictReason reason() const { return is_met ? VerdictReason::none : VerdictReason::rule; }
+  /// Met as written, but not with the monitors that the file omits; `finding` says why.
+  bool is_withheld = false;
+
+  VerdictReason reason() const {
+    if (!is_met) return VerdictReason::rule;
+    return is_withheld ? VerdictReason::typical_values : VerdictReason::none;
+  }
 };
 
 /// Returns each way in which hosts or disks break the first three rules, the most basic first. The

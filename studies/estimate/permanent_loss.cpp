@@ -1,9 +1,11 @@
 #include "studies/estimate/permanent_loss.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "models/mechanisms/replication/backups.hpp"
+#include "models/mechanisms/replication/key_ring.hpp"
 #include "studies/estimate/cost_estimates.hpp"
 #include "studies/estimate/data_loss.hpp"
 
@@ -23,6 +25,41 @@ std::set<std::string> groups_that_can_lose_data_for_good(const System& system) {
       names.insert(group.name);
   }
   return names;
+}
+
+/// Of shards that are lost together, one counts the event. The others' lack of losses is then no
+/// sign of too few runs, so they get no upper confidence limit.
+void clear_losses_that_other_shards_count(const System& system, Estimates& estimates) {
+  std::map<SignalId, std::vector<GroupEstimates*>> shards_by_group;
+  const auto clear = [](GroupEstimates& shard) {
+    if (shard.losses->data_losses_per_year.value > 0) return;
+    shard.losses->data_losses_per_year = {0.0, 0.0, 0.0};
+    for (MeasureEstimate& extra : shard.extra_measures) {
+      if (extra.measure == &kUnrecoverableLossesPerYear && extra.estimate.value == 0)
+        extra.estimate = {0.0, 0.0, 0.0};
+    }
+  };
+  auto estimated = estimates.groups.begin();
+  for (const CompiledGroup& group : system.groups) {
+    if (!group.has_measures() || estimated == estimates.groups.end()) continue;
+    GroupEstimates& shard = *estimated++;
+    if (!shard.losses) continue;
+    if (group.key_ring && group.key_ring->counting_shard != &group) {
+      clear(shard);
+      if (shard.losses->lost_writes_per_year.value == 0)
+        shard.losses->lost_writes_per_year = {0.0, 0.0, 0.0};
+    }
+    if (const SignalId all = group.replication_measures->all_shards_have_data;
+        all != kNone<SignalId>)
+      shards_by_group[all].push_back(&shard);
+  }
+  const auto has_losses = [](const GroupEstimates* shard) {
+    return shard->losses->data_losses_per_year.value > 0;
+  };
+  for (const auto& [all, shards] : shards_by_group) {
+    if (std::ranges::none_of(shards, has_losses)) continue;
+    for (GroupEstimates* const shard : shards) clear(*shard);
+  }
 }
 
 /// An event that destroys several groups counts once.
@@ -63,6 +100,7 @@ ObjectiveEstimate estimate_durability(const Objective& objective, const Campaign
 void set_permanent_losses(const System& system, const Campaign& campaign, Estimates& estimates,
                           const PermanentLossRefiner& refine) {
   if (campaign.measure_options.until_first_outage) return;
+  clear_losses_that_other_shards_count(system, estimates);
   const std::set<std::string> at_risk = groups_that_can_lose_data_for_good(system);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     ServiceEstimates& service = estimates.services[s];

@@ -28,6 +28,7 @@ ObservedRun::ObservedRun(const System& system, const SimulatorOptions& options)
     group_by_measure_[measures->lost_writes] = g;
     group_by_measure_[measures->data_losses] = g;
     group_by_measure_[measures->unrecoverable_losses] = g;
+    group_by_measure_[measures->lost_key_share] = g;
     if (measures->lost_writes != kNone<MeasureId>) write_history_by_group[g];
   }
 }
@@ -67,6 +68,8 @@ void ObservedRun::on_reward(const ObserverRunView& snapshot, MeasureId measure, 
   const auto found = group_by_measure_.find(measure);
   if (found == group_by_measure_.end() || !(amount > 0)) return;
   const std::size_t g = found->second;
+  if (measure == system_.groups[g].replication_measures->lost_key_share)
+    return write_history_by_group.at(g).set_lost_key_share(snapshot.time_s, amount);
   if (losses.empty() || losses.back().group != g)
     losses.push_back({.group = g, .root_cause = snapshot.root_cause});
   if (measure == system_.groups[g].replication_measures->lost_writes) {

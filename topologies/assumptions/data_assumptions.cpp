@@ -5,6 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/replication/write_holders.hpp"
+#include "models/policies/array_rules.hpp"
 #include "models/policies/failover_rules.hpp"
 #include "models/policies/quorum.hpp"
 #include "topologies/assumptions/finder.hpp"
@@ -62,9 +63,10 @@ constexpr Idealisation kUnlimitedLog{
     .name = "unlimited_log",
     .keys = {{{"groups.replication.log_retention", "unlimited"}}},
     .claim = "the log of {} keeps all writes that a member has missed"};
-constexpr Idealisation kInstantCatchUp{.name = "instant_catch_up",
-                                       .keys = {{{"groups.replication.catch_up", "0s"}}},
-                                       .claim = "a member of {} catches up in no time"};
+constexpr Idealisation kInstantCatchUp{
+    .name = "instant_catch_up",
+    .keys = {{{"groups.replication.catch_up", "0s"}, {"groups.catch_up", "0s"}}},
+    .claim = "a member of {} catches up in no time"};
 constexpr Idealisation kInstantSnapshots{.name = "instant_snapshots",
                                          .keys = {{{"groups.replication.ship", "0s"}}},
                                          .claim = "the snapshots of {} arrive in no time"};
@@ -208,7 +210,11 @@ void add_clients_that_move(AssumptionFinder& finder, const TopologyGroup& group)
 void add_ideal_recovery(AssumptionFinder& finder, const TopologyGroup& group,
                         const GroupFacts& facts) {
   const GroupSpec& s = group.spec;
-  if (s.policy.is("raid") && !s.read_errors) finder.add(kNoReadErrors, group);
+  if (group.policy->is_disk_array) {
+    if (!s.read_errors && !has_disk_sizes(facts)) finder.add(kNoReadErrors, group);
+    if (s.spans_hosts && !s.catch_up && !s.block_size_bytes)
+      finder.add(kInstantCatchUp, group).keys = {omitted_key(kInstantCatchUp.keys[1], group.name)};
+  }
   if (group.members.size() < 2 || !(s.replication || s.election)) return;
   const ReplicationSpec replication = s.replication ? *s.replication : ReplicationSpec{};
   if (facts.can_lose_data() && !replication.resync_bytes_per_s.is_stated())

@@ -104,6 +104,7 @@ class TopologyCompiler {
     add_traffic_of_services(topology_, system_, inputs_by_group_);
     fleet_services.require_all_guests(system_.services);
     add_shard_failover_votes(topology_, system_, graph, inputs_by_group_, model_);
+    link_losses_of_shards(topology_, system_, model_);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g)
       compile_redundancy_policy(g, graph, could_serve);
     graceful_evictions_.finish(system_, model_);
@@ -555,7 +556,7 @@ class TopologyCompiler {
   /// Compiles connectivity between members, for policies where it decides which members serve.
   void add_group_network_conditions(const NetworkGraph& graph) {
     inputs_by_group_.resize(topology_.groups.size());
-    if (has_network_links_) connect_pools(topology_, graph, system_, model_);
+    if (has_network_links_) connect_disk_arrays(topology_, graph, system_, model_);
     for (std::size_t g = 0; has_network_links_ && g < topology_.groups.size(); ++g) {
       const TopologyGroup& declared = topology_.groups[g];
       if (declared.quorum_witness)

@@ -1,6 +1,7 @@
 #include "topologies/document/parts.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 
 #include "engine/base/check.hpp"
@@ -20,8 +21,12 @@ std::vector<PartsCatalogueEntry> parse_catalogue() {
     const YamlValue* const kind = keys.find("kind");
     PartsCatalogueEntry& part = parts.emplace_back(PartsCatalogueEntry{
         name.text, keys.find("about")->text, kind != nullptr ? kind->text : "", {}, {}});
+    if (const YamlValue* const errors_per_bit = keys.find("read_errors"))
+      std::from_chars(errors_per_bit->text.data(), std::to_address(errors_per_bit->text.end()),
+                      part.read_errors_per_bit.emplace());
     std::erase_if(keys.entries, [](const MapEntry& entry) {
-      return entry.key.text == "about" || entry.key.text == "kind";
+      return entry.key.text == "about" || entry.key.text == "kind" ||
+             entry.key.text == "read_errors";
     });
     part.inputs = collect_inputs(keys, component_type_schema(), "parts." + name.text, errors);
     part.definition = std::move(keys);

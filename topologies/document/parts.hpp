@@ -1,6 +1,7 @@
 // The built-in catalogue of parts: topologies/parts.yaml, compiled into the program.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ struct PartsCatalogueEntry {
   std::string kind;      ///< of a component that states none; empty: its use decides
   YamlValue definition;  ///< a map with the same keys as an entry of `types`
   std::vector<NumericModelInput> inputs;
+  std::optional<double> read_errors_per_bit = {};
 };
 
 const std::vector<PartsCatalogueEntry>& catalogue_entries();

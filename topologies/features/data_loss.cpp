@@ -8,6 +8,7 @@
 #include "engine/base/reachable.hpp"
 #include "models/declarations/hint.hpp"
 #include "models/mechanisms/replication/backup_transfers.hpp"
+#include "topologies/features/pools.hpp"
 #include "topologies/features/storage.hpp"
 
 namespace nines {
@@ -293,6 +294,18 @@ void extend_data_signals_to_destroyers(const Topology& topology, System& system)
       for (const FailureModeId mode : system.components[below.index].data_loss_modes) {
         const ComponentId destroyer = system.model->failure_modes[index(mode)].component;
         if (destroyer != holder.id) by_destroyer[destroyer].insert(signals.begin(), signals.end());
+      }
+    }
+  }
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    if (!topology.groups[g].policy->is_disk_array) continue;
+    const std::vector<CompiledGroup::Member>& disks = system.groups[g].members;
+    if (disks.front().has_caught_up == kNone<SignalId>) continue;
+    for (const auto& [carrier, positions] : disks_by_carrier(topology, topology.groups[g])) {
+      if (positions.size() == disks.size()) continue;  // without it, the array takes no writes
+      const CompiledComponent& host = system.components[carrier];
+      for (const std::size_t m : positions) {
+        if (disks[m].component != &host) by_destroyer[host.id].insert(disks[m].has_caught_up);
       }
     }
   }

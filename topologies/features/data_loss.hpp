@@ -38,7 +38,8 @@ void link_groups_to_suppliers(const Topology& topology, System& system);
 /// Sets `data_loss_modes` and `storage_has_data`. Needs the component's domains and storage wired.
 void collect_data_loss_modes(const Topology& topology, std::size_t c, System& system);
 /// Adds the `data_complete_signals` of each component to those of the disks and domains that can
-/// destroy its data, whose failure thus lasts until the data is back. Call it after all wiring.
+/// destroy its data, whose failure thus lasts until the data is back. Likewise for the hosts and
+/// domains around a disk that can become stale. Call it after all wiring.
 void extend_data_signals_to_destroyers(const Topology& topology, System& system);
 /// Needs all components and groups wired.
 std::vector<CompiledBackup> compile_backups(

@@ -312,21 +312,27 @@ void add_disks_of_maintained_hosts(std::vector<std::vector<MaintainedComponent>>
     if (!topology.groups[g].policy->is_disk_array) continue;
     const CompiledGroup& array = system.groups[g];
     for (std::size_t d = 0; d < array.members.size(); ++d) {
-      const auto host = fixed_host_of(topology.components[topology.groups[g].members[d].index]);
-      const auto entry = host ? maintained.find(&system.components[*host]) : maintained.end();
-      if (entry == maintained.end()) continue;
+      std::vector<MaintainedComponent*> carriers;
+      for (const std::size_t c : carriers_of(topology, topology.groups[g].members[d].index)) {
+        const auto entry = maintained.find(&system.components[c]);
+        if (entry != maintained.end() && entry->first != array.members[d].component)
+          carriers.push_back(entry->second);
+      }
+      if (carriers.empty()) continue;
       const CompiledGroup::Member& disk = array.members[d];
       const std::string name = array.name + "/ready/" + disk.name();
+      std::vector<SignalId> conditions{disk.usable, disk.has_data};
       // When its host returns, a disk is usable for an instant before its start begins.
-      SignalId is_ready = model.all_of(
-          name, {disk.usable, disk.has_data,
-                 model.equals_signal(disk.component->placement_state, HostedComponent::kPlaced)});
+      if (const VariableId state = disk.component->placement_state; state != kNone<VariableId>)
+        conditions.push_back(model.equals_signal(state, HostedComponent::kPlaced));
+      if (disk.has_caught_up != kNone<SignalId>) conditions.push_back(disk.has_caught_up);
+      SignalId is_ready = model.all_of(name, conditions);
       if (array.pool) {
         is_ready = model.any_of(
             name + " or moved",
             {is_ready, model.equals_signal(array.pool->disks[d].stage, StoragePool::kMoved)});
       }
-      entry->second->disks_ready.push_back(is_ready);
+      for (MaintainedComponent* const carrier : carriers) carrier->disks_ready.push_back(is_ready);
     }
   }
 }

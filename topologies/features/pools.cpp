@@ -11,20 +11,23 @@
 #include "models/mechanisms/growth.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "models/policies/array_rules.hpp"
+#include "topologies/document/parts.hpp"
 #include "topologies/features/stored_data.hpp"
 
 namespace nines {
 namespace {
 
-using DisksByCarrier = std::map<std::size_t, std::vector<std::size_t>>;
-
-/// Returns the positions in `group.members` of the disks that each carrier holds.
-DisksByCarrier disks_by_carrier(const Topology& topology, const TopologyGroup& group) {
-  DisksByCarrier disks;
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    for (const std::size_t c : carriers_of(topology, group.members[m].index)) disks[c].push_back(m);
+/// Returns the servers or shelves that a volume without `runs_on` depends on.
+std::vector<std::size_t> enclosures_of(const Topology& topology, const TopologyComponent& disk) {
+  std::vector<std::size_t> enclosures;
+  if (disk.kind != find_component_kind("volume") || !disk.candidate_hosts.empty())
+    return enclosures;
+  for (const AnyOfDependency& clause : disk.dependencies) {
+    if (clause.size() == 1 && !clause[0].is_group &&
+        topology.components[clause[0].index].kind != disk.kind)
+      enclosures.push_back(clause[0].index);
   }
-  return disks;
+  return enclosures;
 }
 
 /// Returns what `across` names for each disk; empty after an error.
@@ -125,6 +128,36 @@ bool spans_hosts(const Topology& topology, const TopologyGroup& group) {
   return servers.size() > 1;
 }
 
+/// Returns the smallest failure domain around each of `hosts`, numbered from 0. Hosts that have
+/// none count as one rack, like HDFS's `/default-rack`.
+std::vector<std::uint32_t> number_racks(const Topology& topology, const TopologyGroup& group,
+                                        const std::vector<std::size_t>& hosts) {
+  const DisksByCarrier disks = disks_by_carrier(topology, group);
+  std::map<std::optional<std::size_t>, std::uint32_t> numbers;
+  std::vector<std::uint32_t> racks;
+  for (const std::size_t host : hosts) {
+    const std::vector<std::size_t>& domains = topology.components[host].failure_domains;
+    std::optional<std::size_t> rack;
+    if (!domains.empty() && !group.spec.across)
+      rack = std::ranges::min(domains, {}, [&](std::size_t d) { return disks.at(d).size(); });
+    racks.push_back(numbers.emplace(rack, numbers.size()).first->second);
+  }
+  return racks;
+}
+
+/// Data that grows, or whose amount the group does not state, is taken to fill it.
+PoolLayout layout_of_pool(const GroupSpec& s, std::vector<PoolLayout::Disk> disks) {
+  const RedundancyScheme scheme = scheme_of_pool(s);
+  if (s.block_size_bytes) {
+    return PoolLayout::of_blocks(std::move(disks), scheme, *s.block_size_bytes,
+                                 s.growth ? HUGE_VAL : s.data_bytes.value_or(HUGE_VAL));
+  }
+  const std::size_t group_count = s.placement_groups
+                                      ? static_cast<std::size_t>(*s.placement_groups)
+                                      : default_placement_group_count(disks.size(), scheme.width());
+  return {std::move(disks), scheme, group_count};
+}
+
 void resolve_pool(Topology& topology, TopologyGroup& group, Diagnostics& diagnostics) {
   if (!pin_disks_to_hosts(topology, group, diagnostics)) return;
   const GroupSpec& s = group.spec;
@@ -133,11 +166,12 @@ void resolve_pool(Topology& topology, TopologyGroup& group, Diagnostics& diagnos
                : hosts_of_disks(topology, group);
   if (domains.empty()) return;
   const std::vector<double> sizes_bytes = disk_sizes_bytes(topology, group);
+  const std::vector<std::uint32_t> racks = number_racks(topology, group, domains);
   std::map<std::size_t, std::uint32_t> numbers;
   std::vector<PoolLayout::Disk> disks;
   for (std::size_t m = 0; m < domains.size(); ++m) {
     const auto number = numbers.emplace(domains[m], numbers.size()).first->second;
-    disks.push_back({sizes_bytes.empty() ? 1.0 : sizes_bytes[m], number});
+    disks.push_back({sizes_bytes.empty() ? 1.0 : sizes_bytes[m], number, racks[m]});
   }
   const RedundancyScheme scheme = scheme_of_pool(s);
   if (std::ssize(numbers) < scheme.width()) {
@@ -150,20 +184,21 @@ void resolve_pool(Topology& topology, TopologyGroup& group, Diagnostics& diagnos
         manual_hint(
             "add hosts, use fewer pieces, or name smaller domains or the disks in 'across'"));
   }
-  const std::size_t group_count = s.placement_groups
-                                      ? static_cast<std::size_t>(*s.placement_groups)
-                                      : default_placement_group_count(disks.size(), scheme.width());
-  group.pool_layout = std::make_shared<const PoolLayout>(std::move(disks), scheme, group_count);
+  group.pool_layout = std::make_shared<const PoolLayout>(layout_of_pool(s, std::move(disks)));
   place_monitors(topology, group, diagnostics);
 }
 
-/// Returns, by host, the signal that it reaches more than half of the `voters`, itself included.
-std::map<std::size_t, SignalId> add_majority_reach_signals(const std::string& name,
-                                                           const std::set<std::size_t>& hosts,
-                                                           const std::set<std::size_t>& voters,
-                                                           const NetworkGraph& graph,
-                                                           const System& system,
-                                                           ModelBuilder& model) {
+struct Quorum {
+  std::set<std::size_t> voters;
+  std::size_t needed = 1;
+};
+
+/// Returns, by host, the signal that it reaches the quorum, itself included.
+std::map<std::size_t, SignalId> add_reach_signals(const std::string& name,
+                                                  const std::set<std::size_t>& hosts,
+                                                  const Quorum& quorum, const NetworkGraph& graph,
+                                                  const System& system, ModelBuilder& model) {
+  const std::set<std::size_t>& voters = quorum.voters;
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
   std::vector<std::pair<std::size_t, std::size_t>> ends;
   for (auto a = hosts.begin(); a != hosts.end(); ++a) {
@@ -182,12 +217,34 @@ std::map<std::size_t, SignalId> add_majority_reach_signals(const std::string& na
   }
   std::map<std::size_t, SignalId> is_connected;
   for (const std::size_t host : hosts) {
-    const std::size_t others_needed = voters.size() / 2 + 1 - voters.count(host);
+    const std::size_t others_needed = quorum.needed - voters.count(host);
     is_connected[host] =
         model.add_gate(fmt::format("{}/connected/{}", name, system.components[host].name),
                        static_cast<std::int32_t>(others_needed), reaches_by_host[host]);
   }
   return is_connected;
+}
+
+/// Returns the components that have a link to a switch or router.
+std::set<std::size_t> switched_components(const Topology& topology) {
+  std::set<std::size_t> switched;
+  for (const TopologyComponent& link : topology.components) {
+    const auto forwards = [&](std::size_t end) {
+      return topology.components[end].forwards_traffic;
+    };
+    if (link.has_network_role(NetworkRole::link) &&
+        std::ranges::any_of(link.link_end_components, forwards))
+      switched.insert(link.link_end_components.begin(), link.link_end_components.end());
+  }
+  return switched;
+}
+
+double read_errors_per_bit(const GroupSpec& group, const ComponentSpec& disk) {
+  constexpr double kOfHardDisks = 1e-15;  // data sheet of the Seagate Exos
+  const PartsCatalogueEntry* const part =
+      disk.part ? find_catalogue_entry(disk.part->name) : nullptr;
+  return group.read_errors.value_or(
+      part != nullptr ? part->read_errors_per_bit.value_or(kOfHardDisks) : kOfHardDisks);
 }
 
 std::vector<double> data_bytes_by_month(const Topology& topology, std::size_t g) {
@@ -208,13 +265,23 @@ std::optional<std::size_t> fixed_host_of(const TopologyComponent& disk) {
   return disk.candidate_hosts[disk.initial_host_index];
 }
 
+DisksByCarrier disks_by_carrier(const Topology& topology, const TopologyGroup& group) {
+  DisksByCarrier disks;
+  for (std::size_t m = 0; m < group.members.size(); ++m) {
+    for (const std::size_t c : carriers_of(topology, group.members[m].index)) disks[c].push_back(m);
+  }
+  return disks;
+}
+
 std::vector<std::size_t> hosts_of_disks(const Topology& topology, const TopologyGroup& group) {
   const DisksByCarrier disks = disks_by_carrier(topology, group);
   std::vector<std::size_t> hosts;
   for (const std::size_t c : group.component_members()) {
     std::size_t host = c;
     std::size_t fewest = group.members.size();
-    for (const std::size_t domain : topology.components[c].failure_domains) {
+    std::vector<std::size_t> places = enclosures_of(topology, topology.components[c]);
+    append(places, topology.components[c].failure_domains);
+    for (const std::size_t domain : places) {
       if (disks.at(domain).size() >= fewest) continue;
       host = domain;
       fewest = disks.at(domain).size();
@@ -242,6 +309,8 @@ std::set<std::size_t> disks_fixed_in_hosts(const Topology& topology) {
 std::vector<std::size_t> carriers_of(const Topology& topology, std::size_t component) {
   std::vector<std::size_t> carriers{component};
   if (const auto host = fixed_host_of(topology.components[component])) add_unique(carriers, *host);
+  for (const std::size_t c : enclosures_of(topology, topology.components[component]))
+    add_unique(carriers, c);
   for (std::size_t i = 0; i < carriers.size(); ++i) {
     for (const std::size_t domain : topology.components[carriers[i]].failure_domains)
       add_unique(carriers, domain);
@@ -288,14 +357,26 @@ void check_disk_bays(const Topology& topology, Diagnostics& diagnostics) {
 void describe_disk_array(const Topology& topology, std::size_t g, System& system) {
   const TopologyGroup& declared = topology.groups[g];
   CompiledGroup& group = system.groups[g];
+  group.is_disk_array = true;
   group.disk_sizes_bytes = disk_sizes_bytes(topology, declared);
+  for (std::size_t m = 0; m < group.disk_sizes_bytes.size(); ++m) {
+    group.read_errors_per_bit +=
+        read_errors_per_bit(declared.spec, *topology.components[declared.members[m].index].spec) /
+        static_cast<double>(declared.members.size());
+  }
+  const double months = topology.costs.asset_lifetime_s / kYear_s * 12.0;
+  if (const double bytes = DataOnStorage(topology).bytes_on({true, g}, months / 2); bytes > 0)
+    group.mean_fill = std::min(1.0, bytes / usable_bytes_of(topology, {true, g}));
   if (!declared.pool_layout) return;
   group.pool = std::make_shared<StoragePool>(StoragePool{declared.pool_layout});
   if (!group.disk_sizes_bytes.empty())
     group.pool->data_bytes_by_month = data_bytes_by_month(topology, g);
   const std::vector<std::size_t> hosts = hosts_of_disks(topology, declared);
-  for (const std::size_t host : hosts)
-    group.pool->disks.push_back({.rack_up = system.components[host].domains_up});
+  for (const std::size_t host : hosts) {
+    group.pool->disks.push_back({.rack_up = declared.pool_layout->blocks()
+                                                ? kNone<SignalId>
+                                                : system.components[host].domains_up});
+  }
   for (const std::size_t host : declared.monitor_hosts) {
     const auto disk = static_cast<std::size_t>(std::ranges::find(hosts, host) - hosts.begin());
     group.pool->monitors.push_back({system.components[host].usable, disk});
@@ -309,27 +390,36 @@ void describe_disk_array(const Topology& topology, std::size_t g, System& system
   }
 }
 
-void connect_pools(const Topology& topology, const NetworkGraph& graph, System& system,
-                   ModelBuilder& model) {
+void connect_disk_arrays(const Topology& topology, const NetworkGraph& graph, System& system,
+                         ModelBuilder& model) {
   const std::set<std::size_t> linked = topology.link_endpoints();
+  const std::set<std::size_t> switched = switched_components(topology);
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     CompiledGroup& group = system.groups[g];
     const std::vector<std::size_t> disks = topology.groups[g].component_members();
-    if (!group.pool || !std::ranges::all_of(disks, [&](auto c) { return linked.contains(c); }))
+    if (!group.is_disk_array ||
+        !std::ranges::all_of(disks, [&](auto c) { return linked.contains(c); }))
       continue;  // storage without links is directly attached
     std::vector<std::size_t> host_by_disk;
     for (const std::size_t disk : disks)
       host_by_disk.push_back(fixed_host_of(topology.components[disk]).value_or(disk));
-    const std::set<std::size_t> hosts(host_by_disk.begin(), host_by_disk.end());
-    if (hosts.size() < 2) continue;
+    std::set<std::size_t> hosts(host_by_disk.begin(), host_by_disk.end());
+    const bool is_raid_over_network =
+        topology.groups[g].spec.spans_hosts && std::ranges::includes(switched, hosts);
+    if (hosts.size() < 2 || !(group.pool || is_raid_over_network)) continue;
     std::set<std::size_t> voters;
-    for (const StoragePool::Monitor& monitor : group.pool->monitors)
-      voters.insert(host_by_disk[monitor.disk_in_same_host]);
-    const std::map<std::size_t, SignalId> is_connected = add_majority_reach_signals(
-        group.name, hosts, voters.empty() ? hosts : voters, graph, system, model);
+    for (std::size_t i = 0; group.pool && i < group.pool->monitors.size(); ++i)
+      voters.insert(host_by_disk[group.pool->monitors[i].disk_in_same_host]);
+    if (voters.empty() && !topology.services.empty()) {
+      const std::size_t client = topology.services.front().client_component;
+      if (linked.contains(client) && (hosts.size() % 2 == 0 || !group.pool)) hosts.insert(client);
+    }
+    if (voters.empty()) voters = hosts;
+    const std::map<std::size_t, SignalId> is_connected = add_reach_signals(
+        group.name, hosts, {voters, group.pool ? voters.size() / 2 + 1 : 2}, graph, system, model);
     for (std::size_t m = 0; m < disks.size(); ++m)
-      group.pool->disks[m].is_connected = is_connected.at(host_by_disk[m]);
-    require_connected_pieces(group, model);
+      group.members[m].is_connected = is_connected.at(host_by_disk[m]);
+    if (group.pool) require_connected_pieces(group, model);
   }
 }
 

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/failover/failover.hpp"
+#include "models/mechanisms/replication/key_ring.hpp"
 
 namespace nines {
 namespace {
@@ -173,6 +174,21 @@ void fill_group_from_all_shards(CompiledGroup& merged, const Topology& topology,
   }
 }
 
+/// `counting_shard` also answers for the failures of all other members.
+KeyRing make_key_ring(const CompiledGroup& merged, std::size_t shard_count,
+                      CompiledGroup& counting_shard, ModelBuilder& model) {
+  KeyRing ring{{}, merged.key_placement, shard_count, &counting_shard};
+  ring.placement.quorum = 1;
+  ring.empty_members = model.add_bookkeeping_variable(
+      {merged.name + "/empty members", 0, static_cast<int>(merged.members.size()), 0});
+  for (const CompiledGroup::Member& member : merged.members) {
+    const std::string name = fmt::format("{}/{} has its data", merged.name, member.name());
+    ring.members.push_back({member.component, model.all_of(name, member.conditions)});
+    counting_shard.suppliers.push_back(member.component->id);
+  }
+  return ring;
+}
+
 }  // namespace
 
 void place_shard(const Topology& topology, TopologyGroup& group, ShardPlacement& placement,
@@ -249,6 +265,32 @@ void add_shard_failover_votes(const Topology& topology, const System& system,
     std::vector<const CompiledGroup*> shards;
     for (std::size_t s = g; s < g + shard->shard_count; ++s) shards.push_back(&system.groups[s]);
     add_votes_of_shard_primaries(shards, graph, std::span(inputs_by_group).subspan(g), model);
+  }
+}
+
+void link_losses_of_shards(const Topology& topology, System& system, ModelBuilder& model) {
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const std::optional<TopologyGroup::Shard>& shard = topology.groups[g].shard;
+    if (!shard || shard->index != 0) continue;
+    std::vector<std::size_t> at_risk;
+    std::vector<SignalId> have_data;
+    for (std::size_t s = g; s < g + shard->shard_count; ++s) {
+      const auto& measures = system.groups[s].replication_measures;
+      if (!measures || measures->has_data == kNone<SignalId>) continue;
+      at_risk.push_back(s);
+      have_data.push_back(measures->has_data);
+    }
+    if (have_data.empty()) continue;
+    if (shard->key_placement) {
+      const auto ring = std::make_shared<const KeyRing>(
+          make_key_ring(merge_shards(topology, g, system), shard->shard_count,
+                        system.groups[at_risk.front()], model));
+      for (const std::size_t s : at_risk) system.groups[s].key_ring = ring;
+      continue;
+    }
+    const SignalId all_have_data = model.all_of(shard->group_name + "/all have data", have_data);
+    for (const std::size_t s : at_risk)
+      system.groups[s].replication_measures->all_shards_have_data = all_have_data;
   }
 }
 

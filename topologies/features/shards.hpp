@@ -23,9 +23,10 @@ void assign_shard_names(Topology& topology, NameResolver& names, Diagnostics& di
 void add_shard_failover_votes(const Topology& topology, const System& system,
                               const NetworkGraph& graph, std::vector<PolicyInputs>& inputs_by_group,
                               ModelBuilder& model);
+/// Lets the shards of each group see each other's losses of data. All shards must be prepared.
+void link_losses_of_shards(const Topology& topology, System& system, ModelBuilder& model);
 /// Returns one cached group with the members of all shards, for routing requests where any member
-/// may hold any key. Each shard still tracks the data of its own members. All shards must already
-/// be prepared.
+/// may hold any key. All shards must already be prepared.
 CompiledGroup& merge_shards(const Topology& topology, std::size_t first_shard_group,
                             System& system);
 /// Returns the signal that every key of a group from `merge_shards` has a quorum of replicas.

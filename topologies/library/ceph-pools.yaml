@@ -1,50 +1,43 @@
 # yaml-language-server: $schema=../topology.schema.json
 # Topic: storage
 #
-# One placement group of each of two Ceph pools. One keeps three replicas and needs two of them to
-# serve requests (min_size). The other is erasure-coded, with four data chunks and two parity
-# chunks. With min_size, a double failure causes an outage instead of leaving new writes without
-# redundancy. A whole cluster has thousands of placement groups, and loses data thousands of times
-# as often: see ceph-cluster.
+# A Ceph cluster of seven hosts with two pools. Volumes are on SSDs, with three replicas, of which
+# requests need two (min_size). The archive is on hard disks, with four data and two parity chunks.
+# With min_size, a double failure causes an outage instead of leaving new writes without redundancy.
+# Both pools have their monitors on the same three hosts.
 #
 # Sources: Ceph documentation, "Pool, PG and CRUSH config reference": size 3, min_size 2. For an
 # erasure-coded pool, min_size is the number of data chunks plus one (OSDMonitor.cc,
-# prepare_pool_size). "Monitor/OSD interaction": osd_heartbeat_grace 20 s (requests wait that long
-# for a failed disk; this is not modelled). A disk's repair time is the time until Ceph marks it out
-# and copies its data to other disks.
+# prepare_pool_size). Requests that wait 20 s for a failed disk (osd_heartbeat_grace) are not
+# modelled.
 nines: 1
-title: Ceph, one placement group with three replicas or 4+2
+title: Ceph, a replicated pool on SSDs and a 4 + 2 pool on hard disks
 source: round  # values without their own source are round-number estimates
-
-types:
-  osd:
-    failures:
-      daemon: {mttf: 60d, mttr: 1min}
-      disk:   {effect: silent, afr: 3 %, mttr: 10min, destroys_data: true,
-               source: {afr: "Schroeder and Gibson, FAST 2007: 2 to 4 % a year",
-                        mttr: "Ceph documentation, Monitor/OSD interaction: mon_osd_down_out_interval 600 s"}}
 
 components:
   machines: {kind: client}
-  osd-[1..3]:  {kind: node, type: osd}
-  part-[1..6]: {kind: node, type: osd}
+  host-[1..7]: {mttf: 4y, mttr: 24h}
+  osd-[1..14]: {part: ssd, disk_size: 4TB, runs_on: {hosts: host-*, moves: false}}
+  part-[1..21]: {part: hard-disk, disk_size: 16TB, runs_on: {hosts: host-*, moves: false}}
 
 groups:
   copies:
-    policy: quorum
+    policy: pool
     members: osd-*
-    election: none
-    write_quorum: 2
-    read_quorum: 2
-    replication: {data: 2TB, resync: 100MB/s}
+    replicas: 3
+    monitors: 3
+    data: 10TB
+    rebuild: 200MB/s
     backup: {every: 1d, restore: 2d}
   parts:
-    policy: raid
+    policy: pool
     members: part-*
     parity: 2
-    min_healthy: 5
-    rebuild: 6h
-    restore: 2d
+    set_size: 6
+    monitors: 3
+    data: 120TB
+    rebuild: 50MB/s
+    restore: 14d
 
 services:
   volumes: {from: machines, through: copies, workload: {reads: 400/s, writes: 100/s}}

@@ -1,26 +1,26 @@
 # yaml-language-server: $schema=../topology.schema.json
 # Topic: storage
 #
-# One HDFS block with its three replicas, behind a pair of NameNodes. HDFS does not wait for a failed
-# disk to be replaced: it re-replicates the block 10.5 minutes after the last heartbeat. Downtime
-# therefore comes from the NameNodes. A whole cluster loses some block far more often than it loses
-# this one; for that, use a pool, as in ceph-cluster.
+# An HDFS cluster of twelve DataNodes in three racks, behind a pair of NameNodes. Each block has
+# three replicas in two racks, so a rack and one more node make some blocks unreadable. A failed
+# disk stops its DataNode until an operator takes the disk out of the configuration.
 #
-# Sources: Apache Hadoop 3.3, hdfs-default.xml: dfs.replication 3, dfs.namenode.replication.min 1. A
-# DataNode is declared dead after 2 x dfs.namenode.heartbeat.recheck-interval + 10 x
-# dfs.heartbeat.interval. A ZooKeeper client pings three times per session timeout. The failover
-# controller's health monitor (core-default.xml) detects that the NameNode process has exited.
+# Sources: Apache Hadoop 3.3, hdfs-default.xml: dfs.replication 3, dfs.namenode.replication.min 1,
+# dfs.blocksize 128 MiB, dfs.datanode.failed.volumes.tolerated 0. A ZooKeeper client pings three
+# times per session timeout. The failover controller's health monitor (core-default.xml) detects
+# that the NameNode process has exited.
 nines: 1
-title: HDFS, one block with three replicas, two NameNodes
+title: HDFS, twelve DataNodes in three racks, two NameNodes
 source: round  # values without their own source are round-number estimates
+
+domains:
+  rack-[1..3]: {mttf: 10y, mttr: 4h}
 
 types:
   data-node:
     failures:
-      process: {mttf: 90d, mttr: 5min}
-      disk:    {effect: silent, afr: 3 %, mttr: 10.5min, destroys_data: true,  # until re-replication
-                source: {afr: "Schroeder and Gibson, FAST 2007: 2 to 4 % a year",
-                         mttr: "derived: Apache Hadoop 3.3, hdfs-default.xml: dead after 2 x 5 min + 10 x 3 s"}}
+      hardware: {mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
+      volume:   {mttf: 18y, mttr: 4h}  # one of its four disks
   name-node:
     failures:
       process:  {mttf: 120d, time_to_repair: lognormal(median=5min p95=30min)}
@@ -28,8 +28,9 @@ types:
 
 components:
   jobs: {kind: client}
-  name-[1..2]: {kind: node, type: name-node}
-  data-[1..3]: {kind: node, type: data-node}
+  name-[1..2]: {kind: node, type: name-node, domain: {spread: rack-*}}
+  data-[1..12]: {kind: node, type: data-node, domain: {spread: rack-*}}
+  disk-[1..48]: {part: hard-disk, disk_size: 16TB, runs_on: {hosts: data-*, moves: false}}
 
 groups:
   names:
@@ -41,15 +42,18 @@ groups:
                            process_ends: "Apache Hadoop 3.3: ha.health-monitor.check-interval.ms 1000"}}
     failover: 30s
   blocks:
-    policy: quorum
-    members: data-*
-    election: none
-    write_quorum: 1
-    read_quorum: 1
-    replication: {data: 200GB, resync: 100MB/s}
-    backup: {every: 7d, restore: 1d}
+    policy: pool
+    members: disk-*
+    replicas: 3
+    block_size: 134MB
+    monitors: 0  # the NameNodes are a step of the service
+    data: 150TB
+    evicted_after: 10.5min
+    rebuild: 50MB/s
+    restore: 7d
+    source: {evicted_after: "derived: Apache Hadoop 3.3, hdfs-default.xml: dead after 2 x 5 min + 10 x 3 s"}
 
 services:
-  files: {from: jobs, through: [names, blocks], workload: {reads: 200/s, writes: 20/s}}
+  files: {from: jobs, through: [names, blocks]}
 
 objectives: {availability: 99.9 %}

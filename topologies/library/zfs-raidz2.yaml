@@ -6,7 +6,7 @@
 # disks fail independently. The server causes almost all of the downtime.
 #
 # Sources: zpoolconcepts(7). The resilver time assumes 10 TB of data per disk at about 100 MB/s.
-# `read_errors` is left out: an unreadable block costs ZFS a file, not the pool.
+# An unreadable block costs ZFS a file, not the pool.
 nines: 1
 title: ZFS pool with two RAID-Z2 vdevs
 source: round  # values without their own source are round-number estimates

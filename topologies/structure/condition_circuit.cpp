@@ -212,7 +212,8 @@ ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g, bool for_r
       needed.push_back(at_least(required, with_weights({first, first + size})));
   } else if (const PoolLayout* const pool = group.cut_set_model.pool_layout.get()) {
     std::set<std::vector<Id>> disk_sets;  // in a small pool, many placement groups are equal
-    for (std::size_t p = 0; p < pool->group_count(); ++p) {
+    if (pool->blocks()) needed.push_back(has_pieces_of_every_block(*pool, members));
+    for (std::size_t p = 0; !pool->blocks() && p < pool->group_count(); ++p) {
       std::vector<Id> disks;
       for (const std::uint32_t disk : pool->pieces_of(p)) disks.push_back(members[disk]);
       std::ranges::sort(disks);
@@ -242,6 +243,32 @@ ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g, bool for_r
     if (!function_.group_needs_network_path(clause)) needed.push_back(is_any_usable(clause));
   }
   return usable_by_group_[{g, for_reads}] = all_of(needed);
+}
+
+/// The gates for `BlockPlacement::may_have_pieces_on`. Each rack gives a block up to some pieces,
+/// and keeps the i-th of them while fewer than i of its hosts lack a disk.
+ConditionCircuit::Id ConditionCircuit::has_pieces_of_every_block(const PoolLayout& pool,
+                                                                 const std::vector<Id>& members) {
+  const BlockPlacement& blocks = *pool.blocks();
+  std::map<std::uint32_t, std::map<std::uint32_t, std::vector<Id>>> disks_by_rack_and_host;
+  for (std::size_t d = 0; d < members.size(); ++d)
+    disks_by_rack_and_host[blocks.disks()[d].rack][blocks.disks()[d].host].push_back(members[d]);
+  std::vector<Id> pieces;
+  std::vector<Id> second_pieces;
+  for (const auto& [rack, disks_by_host] : disks_by_rack_and_host) {
+    std::vector<Id> hosts;
+    for (const auto& [host, disks] : disks_by_host) hosts.push_back(all_of(disks));
+    for (std::size_t i = 0; i < hosts.size() && std::cmp_less(i, blocks.max_pieces_per_rack());
+         ++i) {
+      pieces.push_back(at_least(hosts.size() - i, with_weights(hosts)));
+      if (i == 1) second_pieces.push_back(pieces.back());
+    }
+  }
+  const auto spare = static_cast<std::size_t>(pool.scheme().width() - pool.scheme().min_healthy);
+  const Id has_enough =
+      at_least(pieces.size() - std::min(spare, pieces.size()), with_weights(pieces));
+  return std::cmp_less(spare, blocks.max_racks()) ? has_enough
+                                                  : any_of({has_enough, all_of(second_pieces)});
 }
 
 /// The gates for `StructureFunction::available_votes`: the worst-hit key loses a replica in each

@@ -68,6 +68,7 @@ class ConditionCircuit {
   Id is_any_usable(const AnyOfDependency& clause);
   Id has_usable_host(std::size_t component);
   Id is_group_usable(std::size_t group, bool for_reads = false);
+  Id has_pieces_of_every_block(const PoolLayout& pool, const std::vector<Id>& members);
   Id has_quorum_for_every_key(const ShardKeyPlacement& keys, const std::vector<Id>& members,
                               std::size_t required);
 

@@ -176,9 +176,11 @@ std::size_t StructureFunction::available_votes(std::size_t g,
     }
     // Only whether the worst-hit placement group has enough pieces is of interest.
     const RedundancyScheme& scheme = pool->scheme();
-    return pool->any_group_lacks_more_than(scheme.width() - scheme.min_healthy, missing)
-               ? 0
-               : static_cast<std::size_t>(scheme.min_healthy);
+    const int spare = scheme.width() - scheme.min_healthy;
+    const bool is_down = pool->blocks() ? pool->blocks()->may_have_pieces_on(
+                                              spare + 1, {missing.data(), missing.size()})
+                                        : pool->any_group_lacks_more_than(spare, missing);
+    return is_down ? 0 : static_cast<std::size_t>(scheme.min_healthy);
   }
   if (!group.shard || !group.shard->key_placement) {
     const std::vector<int> votes = member_votes(g, for_reads);

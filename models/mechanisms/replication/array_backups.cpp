@@ -1,6 +1,7 @@
 #include "models/mechanisms/replication/array_backups.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "models/mechanisms/write_rate.hpp"
 
@@ -40,6 +41,10 @@ VariableId prepare_array(CompiledGroup& group, const GroupSpec& spec, double mea
   return is_data_lost;
 }
 
+double read_error_probability(double errors_per_bit, double bytes) {
+  return -std::expm1(8.0 * bytes * std::log1p(-errors_per_bit));
+}
+
 ArrayBackups::ArrayBackups(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
                            WatchList& watches, ModelBuilder& model)
     : backups_(
@@ -49,7 +54,7 @@ ArrayBackups::ArrayBackups(CompiledGroup& group, const PolicyInputs& inputs, con
            spec.restore.crew},
           watches, model),
       is_data_lost_(model.variable_tested_by(group.replication_measures->has_data)),
-      data_losses_(group.replication_measures->data_losses) {
+      can_lose_one_object_(!spec.level && !group.only_stores_copies) {
   if (!backups_.takes_backups()) return;
   write_sources_ = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
@@ -69,10 +74,9 @@ void ArrayBackups::end_wake(ReactionContext& context, bool is_readable) const {
   backups_.schedule(context, Backups::source_if(is_readable));
 }
 
-void ArrayBackups::mark_data_lost(ReactionContext& context) const {
+void ArrayBackups::mark_data_lost(ReactionContext& context, const LostData& lost) const {
+  backups_.on_data_lost(context, lost);
   context.set(is_data_lost_, 1);
-  context.add_reward(data_losses_, {});
-  backups_.on_data_lost(context);
 }
 
 }  // namespace nines

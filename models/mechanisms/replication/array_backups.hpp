@@ -13,6 +13,9 @@ namespace nines {
 VariableId prepare_array(CompiledGroup& group, const GroupSpec& spec, double mean_rebuild_s,
                          ModelBuilder& model);
 
+/// Returns the probability of at least one unrecoverable error while reading `bytes`.
+double read_error_probability(double errors_per_bit, double bytes);
+
 /// Part of the reaction that rebuilds an array's disks.
 class ArrayBackups {
  public:
@@ -37,7 +40,14 @@ class ArrayBackups {
   void end_wake(ReactionContext& context, bool is_readable) const;
 
   bool is_data_lost(const StateView& state) const { return state.variable(is_data_lost_) != 0; }
-  void mark_data_lost(ReactionContext& context) const;
+  void mark_data_lost(ReactionContext& context, const LostData& lost = {}) const;
+  /// True if a read error without redundancy costs only one object. Groups that keep their replicas
+  /// or backups in the array cannot do without any part of them.
+  bool can_lose_one_object() const { return can_lose_one_object_; }
+  void count_lost_object(ReactionContext& context) const { backups_.on_object_lost(context); }
+  FluidId unsaved_writes(ReactionContext& context) const {
+    return backups_.unsaved_writes(context);
+  }
   void update_restore(ReactionContext& context, bool can_restore) const {
     backups_.update_restore(context, can_restore);
   }
@@ -46,7 +56,7 @@ class ArrayBackups {
   Backups backups_;
   std::vector<WriteSource> write_sources_;  ///< empty without backups, when no writes are counted
   VariableId is_data_lost_{};
-  MeasureId data_losses_{};
+  bool can_lose_one_object_ = false;
 };
 
 }  // namespace nines

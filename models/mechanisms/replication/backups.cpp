@@ -29,6 +29,10 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
                  ModelBuilder& model) {
   CompiledGroup::ReplicationMeasures& measures = *group.replication_measures;
   lost_writes_ = measures.lost_writes;
+  data_losses_ = measures.data_losses;
+  if (group.key_ring && !group.backups.empty())
+    lost_key_share_ = measures.lost_key_share = model.add_measure(group.name + "/lost key share");
+  all_shards_have_data_ = measures.all_shards_have_data;
   writes_of_lifetime_ = group.writes_of_lifetime();
   std::vector<std::reference_wrapper<CompiledBackup>> declared(group.backups.begin(),
                                                                group.backups.end());
@@ -143,7 +147,7 @@ void Backups::apply_destruction(ReactionContext& context, bool is_data_lost) con
     if (!exists(context, backup)) continue;
     context.set(backup.declared.exists, 0);
     context.cancel(backup.restore.timer);
-    if (is_data_lost) on_data_lost(context);
+    if (is_data_lost) count_lost_writes(context, {});
   }
 }
 
@@ -217,17 +221,38 @@ void Backups::forget(ReactionContext& context, FluidId lost) const {
 
 // ---- Restores ----
 
-void Backups::on_data_lost(ReactionContext& context) const {
+void Backups::on_data_lost(ReactionContext& context, LostData lost) const {
+  if (all_shards_have_data_ != kNone<SignalId> && !context.value(all_shards_have_data_))
+    lost.is_incident = false;
+  if (lost.is_incident) context.add_reward(data_losses_, {});
+  count_lost_writes(context, lost);
+}
+
+void Backups::on_object_lost(ReactionContext& context) const {
+  context.add_reward(data_losses_, {});
+  if (!any_exists(context)) count_lost_writes(context, {.share = 1.0 / writes_of_lifetime_});
+}
+
+void Backups::count_lost_writes(ReactionContext& context, const LostData& lost) const {
   transfers_.interrupt(context);
+  const bool is_recent = lost.writes != kNone<FluidId>;
   if (!any_exists(context)) {
-    for (const MeasureId count : unrecoverable_loss_counts_) context.add_reward(count, {});
-    if (lost_writes_ != kNone<MeasureId>) context.add_reward(lost_writes_, {writes_of_lifetime_});
+    for (const MeasureId count : unrecoverable_loss_counts_) {
+      if (lost.is_incident) context.add_reward(count, {});
+    }
+    if (lost_writes_ != kNone<MeasureId>) {
+      context.add_reward(lost_writes_, {lost.share * (is_recent ? 1.0 : writes_of_lifetime_),
+                                        kNone<DistributionId>, lost.writes});
+    }
     return for_each_write_counter([&](FluidId writes) { context.set_level(writes, 0.0); });
   }
-  const FluidId lost = best_restore(context).missing_writes;
-  context.add_reward(lost_writes_, {1.0, kNone<DistributionId>, lost});
-  forget(context, lost);
-  context.set_level(lost, 0.0);
+  const FluidId writes = is_recent ? lost.writes : unsaved_writes(context);
+  const bool is_partial = lost_key_share_ != kNone<MeasureId> && lost.share < 1.0;
+  if (is_partial && lost.share > 0) context.add_reward(lost_key_share_, {lost.share});
+  context.add_reward(lost_writes_, {is_partial ? lost.share : 1.0, kNone<DistributionId>, writes});
+  if (is_partial) return;
+  forget(context, writes);
+  context.set_level(writes, 0.0);
 }
 
 const Backups::Restore& Backups::best_restore(ReactionContext& context) const {

@@ -21,6 +21,13 @@ double mean_backup_delay_s(const CompiledGroup& group, const CompiledBackup& bac
 /// Returns the mean time of the slowest restore; 0 without backups.
 double longest_mean_restore_s(const GroupSpec& spec);
 
+/// What a group loses when some of its data has no replica left.
+struct LostData {
+  double share = 1.0;  ///< of the group's data; a restore sets back all, except in a ring
+  FluidId writes = kNone<FluidId>;  ///< if set, only these latest writes are lost
+  bool is_incident = true;          ///< false: another shard counts the event
+};
+
 /// Part of the reaction that tracks the data of a group. After a loss of all replicas, it restores
 /// the newest backup that has survived. If there is none, the group starts again empty.
 ///
@@ -75,8 +82,15 @@ class Backups {
 
   // ---- Restores ----
 
-  /// Must be called when the last replica is lost. Counts the writes that no backup has.
-  void on_data_lost(ReactionContext& context) const;
+  /// Must be called when the last replica is lost, before the group's `has_data` turns false.
+  /// Counts the event, unless another shard is lost already, and the writes that no backup has.
+  void on_data_lost(ReactionContext& context, LostData lost = {}) const;
+  /// Counts the loss of one file or object, which needs no restore of the group.
+  void on_object_lost(ReactionContext& context) const;
+  /// Returns the counter of the writes that a restore would lose; kNone if no backup exists.
+  FluidId unsaved_writes(ReactionContext& context) const {
+    return best_restore(context).missing_writes;
+  }
   /// Runs a restore while `can_restore`. An interrupted restore starts again from the beginning.
   void update_restore(ReactionContext& context, bool can_restore) const;
   bool is_restored(WakeReason why) const;
@@ -97,6 +111,7 @@ class Backups {
   };
   void add_timers(CompiledGroup& group, const Options& options, WatchList& watches,
                   ModelBuilder& model);
+  void count_lost_writes(ReactionContext& context, const LostData& lost) const;
   static bool exists(const StateView& state, const Backup& backup);
   static bool can_be_taken(const StateView& state, const Backup& backup, Source source);
   static bool try_skip(ReactionContext& context, const Backup& backup, Source source);
@@ -113,6 +128,9 @@ class Backups {
   BackupTransfers transfers_;
 
   MeasureId lost_writes_ = kNone<MeasureId>;
+  MeasureId data_losses_ = kNone<MeasureId>;
+  MeasureId lost_key_share_ = kNone<MeasureId>;
+  SignalId all_shards_have_data_ = kNone<SignalId>;
   double writes_of_lifetime_ = 0.0;
   std::vector<MeasureId> unrecoverable_loss_counts_;
 };

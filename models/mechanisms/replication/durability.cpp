@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "models/mechanisms/failures/stops.hpp"
+#include "models/mechanisms/replication/key_ring.hpp"
 #include "models/mechanisms/replication/quorum_catch_up.hpp"
 #include "models/mechanisms/write_rate.hpp"
 
@@ -209,11 +210,14 @@ class DurabilityTracker final : public Reaction {
   }
 
   void apply_data_loss(ReactionContext& context) const {
+    const bool loses_keys =
+        config_.counts_losses_of_ring && config_.ring->has_lost_more_keys(context);
+    const double share = loses_keys ? config_.ring->lost_share_of_shard(context) : 1.0;
     MemberSet wiped = 0;
     for (std::size_t m = 0; m < member_count(); ++m) {
       const Member& member = config_.members[m];
-      const bool destroyed =
-          log_state(context, m) == kLogCopying || is_being_destroyed(context, *member.component);
+      const bool destroyed = loses_keys || log_state(context, m) == kLogCopying ||
+                             is_being_destroyed(context, *member.component);
       if (!destroyed || (!has_data(context, m) && !context.is_pending(member.resync_timer)))
         continue;
       context.cancel(member.resync_timer);
@@ -224,8 +228,11 @@ class DurabilityTracker final : public Reaction {
 
     if (members_with_data(context) == 0) {
       holders().clear(context);
-      context.add_reward(config_.total_data_loss_count, {});
-      config_.backups.on_data_lost(context);
+      LostData lost{share};
+      if (config_.ring && !loses_keys)
+        lost = {.share = config_.ring->loses_several_shards(context) ? 1.0 : 0.0,
+                .is_incident = false};
+      config_.backups.on_data_lost(context, lost);
       context.set(config_.any_member_has_data, 0);
       return;
     }
@@ -428,8 +435,9 @@ DurabilityConfig prepare_durability(CompiledGroup& group, const GroupSpec& spec,
   config.majority_has_data = model.add_variable({group.name + "/enough left", 0, 1, 1});
   config.lost_writes = model.add_measure(group.name + "/lost writes");
   const bool can_lose_data = members_can_lose_data(group);
-  if (can_lose_data) config.total_data_loss_count = model.add_measure(group.name + "/data losses");
-  group.replication_measures = {config.lost_writes, config.total_data_loss_count};
+  group.replication_measures = {config.lost_writes};
+  if (can_lose_data)
+    group.replication_measures->data_losses = model.add_measure(group.name + "/data losses");
 
   const SignalId has_data = model.nonzero_signal(config.any_member_has_data);
   if (can_lose_data) group.replication_measures->has_data = has_data;
@@ -450,6 +458,14 @@ void add_durability_reaction(CompiledGroup& group, DurabilityConfig config,
   config.write_sources = group.replication_measures->writes = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
   if (config.is_multi_primary) config.primaries.emplace(group, inputs, watches);
+  config.ring = group.key_ring;
+  config.counts_losses_of_ring = config.ring && config.ring->counting_shard == &group;
+  if (config.counts_losses_of_ring) {
+    for (const KeyRing::Member& member : config.ring->members) {
+      watch_data_loss(watches, *member.component);
+      watches.add_signal(member.has_data);
+    }
+  }
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     DurabilityConfig::Member& tracked = config.members[m];

@@ -67,7 +67,8 @@ struct DurabilityConfig {
   VariableId majority_has_data{};  ///< 0 while the members with data are too few to elect a leader
   TimerId manual_quorum_recovery_timer = kNone<TimerId>;
   MeasureId lost_writes{};
-  MeasureId total_data_loss_count = kNone<MeasureId>;  ///< kNone: no failure destroys data
+  std::shared_ptr<const KeyRing> ring;  ///< null unless the group is a shard of one
+  bool counts_losses_of_ring = false;
 };
 
 /// Adds the state and the measures of the tracker. A member without data neither votes nor serves.

@@ -589,7 +589,6 @@ class Replication final : public Reaction, private ReplicationQueries {
     const bool any_usable =
         std::ranges::any_of(config_.members, [&](const Member& m) { return c.value(m.usable); });
     if (!any_data && c.variable(config_.any_member_has_data) != 0) {
-      c.add_reward(config_.total_data_loss_count, {});
       config_.backups.on_data_lost(c);
       for (const Member& emptied : config_.members) zero_fluid_level(c, emptied.backlog);
     }

@@ -177,7 +177,6 @@ struct ReplicationConfig {
   TimerId stale_promotion_timer = kNone<TimerId>;
 
   MeasureId lost_writes{};
-  MeasureId total_data_loss_count{};
   MeasureId primary_failure_count{};
 };
 

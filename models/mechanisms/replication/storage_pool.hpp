@@ -1,6 +1,6 @@
 // A storage pool, as in Ceph: after a delay, the pieces of a disk that is down are rebuilt on the
 // other disks. All of them count as missing until that rebuild has finished. A disk that returns
-// takes its pieces back at once, because the pool keeps its redundancy while they move.
+// after it takes its pieces back at once, because the pool keeps its redundancy while they move.
 #pragma once
 
 #include <memory>
@@ -33,11 +33,10 @@ struct StoragePool {
     /// False while the domains around its host are down. Ceph rebuilds no whole rack
     /// (mon_osd_down_out_subtree_limit). kNone: there are none.
     SignalId rack_up = kNone<SignalId>;
-    /// False while its host is cut off from most others; kNone: the topology has no links.
-    SignalId is_connected = kNone<SignalId>;
 
-    SignalId is_reachable{};  ///< usable and connected
-    SignalId serves{};        ///< reachable, with its data
+    SignalId is_reachable{};                ///< usable and connected
+    SignalId serves{};                      ///< reachable, with its data, and not catching up
+    SignalId is_current = kNone<SignalId>;  ///< has missed no writes; kNone: never does
     VariableId has_data{};
     VariableId stage{};
     /// 1 if it held pieces when data was last lost, and has not returned. A restore may take no
@@ -45,6 +44,10 @@ struct StoragePool {
     VariableId was_in_loss{};
     TimerId eviction_timer{};
     TimerId rebuild_timer{};
+
+    bool is_stale(const StateView& state) const {
+      return is_current != kNone<SignalId> && !state.value(is_current);
+    }
   };
 
   struct Monitor {
@@ -60,6 +63,7 @@ struct StoragePool {
   VariableId month = kNone<VariableId>;
   VariableId is_data_lost{};
   VariableId is_full{};
+  SignalId has_monitor_majority = kNone<SignalId>;  ///< kNone: there are no monitors
   SignalId is_readable{};          ///< the monitors and every placement group allow a rebuild
   DistributionPtr rebuild_time{};  ///< with a rate: the time to fill the largest disk at that rate
   bool has_rebuild_rate = false;
@@ -88,7 +92,5 @@ struct StoragePool {
 void prepare_storage_pool(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model);
 /// Makes the group unavailable while too many pieces are on hosts that are cut off.
 void require_connected_pieces(CompiledGroup& group, ModelBuilder& model);
-void compile_storage_pool(CompiledGroup& group, const PolicyInputs& inputs, const GroupSpec& spec,
-                          ModelBuilder& model);
 
 }  // namespace nines

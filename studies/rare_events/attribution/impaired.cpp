@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
 
 namespace nines {
 
@@ -62,6 +63,13 @@ bool ImpairedElements::has_data_and_is_in_service(std::uint32_t element,
                                                   const StateView& state_view) const {
   return has_data(element, state_view) && (in_service_signals_[element] == kNone<SignalId> ||
                                            state_view.value(in_service_signals_[element]));
+}
+
+std::optional<std::uint32_t> ImpairedElements::oldest_waiting_for(SignalId signal) const {
+  for (const Impairment& element : elements_) {
+    if (contains(has_data_signals_[element.id], signal)) return element.id;
+  }
+  return std::nullopt;
 }
 
 std::optional<std::uint32_t> ImpairedElements::component_in_maintenance(SignalId signal) const {

@@ -54,6 +54,8 @@ class ImpairedElements {
     return element >= random_sources_.component_count();
   }
   bool has_data(std::uint32_t component, const StateView& state_view) const;
+  /// Returns the oldest impaired component that lacks data while `signal` is false, or nullopt.
+  std::optional<std::uint32_t> oldest_waiting_for(SignalId signal) const;
   /// Returns the impaired component whose in-service signal is `signal`, or nullopt.
   std::optional<std::uint32_t> component_in_maintenance(SignalId signal) const;
   /// Returns the element after whose failure `component` is restarting, or else `component`.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
 
 namespace nines {
 
@@ -97,7 +98,8 @@ void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& to
 void DowntimeAndLossLedger::add_impaired_non_members(const ImpairedElements& impaired,
                                                      CutSet& elements) const {
   for (const ImpairedElements::Impairment& element : impaired.all()) {
-    if (!is_group_member.back()[element.id]) elements.push_back(element.id);
+    if (!is_group_member.back()[element.id] && !contains(elements, element.id))
+      elements.push_back(element.id);
   }
 }
 

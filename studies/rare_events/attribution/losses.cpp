@@ -8,6 +8,13 @@
 #include "studies/rare_events/attribution/striped_sets.hpp"
 
 namespace nines {
+namespace {
+
+bool is_stale(const CompiledGroup::Member& disk, const StateView& state) {
+  return disk.has_caught_up != kNone<SignalId> && !state.value(disk.has_caught_up);
+}
+
+}  // namespace
 
 DataLossAttribution::DataLossAttribution(DowntimeAndLossLedger& ledger,
                                          ImpactCountingState& counting,
@@ -29,6 +36,8 @@ void DataLossAttribution::on_reward(const ObserverRunView& snapshot, MeasureId m
   if (!(amount > 0)) return;
   for (GroupLossState& group : groups_) {
     const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication_measures;
+    if (measure == replication.lost_key_share)
+      group.write_history.set_lost_key_share(snapshot.time_s, amount);
     if (measure == replication.unrecoverable_losses) group.is_unrecoverable = true;
     if (measure != replication.lost_writes && measure != replication.data_losses) continue;
     group.root_fault = snapshot.root_cause;
@@ -120,13 +129,33 @@ bool DataLossAttribution::may_count_later_loss() const {
   });
 }
 
+/// Replaces each stale disk in `elements` that has not failed itself with what has kept it away.
+void DataLossAttribution::blame_hosts_of_stale_disks(const CompiledGroup& array,
+                                                     const StateView& state,
+                                                     CutSet& elements) const {
+  for (const CompiledGroup::Member& disk : array.members) {
+    const auto id = static_cast<std::uint32_t>(disk.component->id);
+    if (!is_stale(disk, state) || impaired_elements_.cause_time_of(id) ||
+        std::erase(elements, id) == 0)
+      continue;
+    if (const auto host = impaired_elements_.oldest_waiting_for(disk.has_caught_up))
+      add_unique(elements, *host);
+  }
+}
+
 CutSet DataLossAttribution::elements_causing_loss(const GroupLossState& group,
                                                   const StateView* state) const {
   CutSet elements;
   for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
     if (ledger_.is_group_member[group.group_index][element.id]) elements.push_back(element.id);
   }
+  const bool has_disks = state != nullptr && group.compiled->is_disk_array;
+  for (const CompiledGroup::Member& disk : group.compiled->members) {
+    if (has_disks && is_stale(disk, *state))
+      add_unique(elements, static_cast<std::uint32_t>(disk.component->id));
+  }
   keep_most_impaired_set(ledger_.system, state, elements);
+  if (has_disks) blame_hosts_of_stale_disks(*group.compiled, *state, elements);
   if (elements.size() < 2) ledger_.add_impaired_non_members(impaired_elements_, elements);
   if (group.data_loss_count > 0 || group.is_unrecoverable) {
     for (const CompiledBackup& backup : group.compiled->backups) {

@@ -53,6 +53,8 @@ class DataLossAttribution {
   };
   bool is_ongoing(const ImpairmentOverlap& overlap) const;
   void record_impairment_overlaps(GroupLossState& group, double t_s) const;
+  void blame_hosts_of_stale_disks(const CompiledGroup& array, const StateView& state,
+                                  CutSet& elements) const;
   CutSet elements_causing_loss(const GroupLossState& group, const StateView* state) const;
   void record_incident(const GroupLossState& group, const CutSet& elements,
                        double recovery_point_s);

@@ -25,15 +25,15 @@ void keep_most_impaired_placement_group(const CompiledGroup& group, const StateV
   PoolLayout::Pieces kept;
   std::ptrdiff_t most = 0;
   for (std::uint32_t disk = 0; disk < group.members.size(); ++disk) {
-    if (!is_impaired(disk)) continue;
-    impaired.push_back(disk);
-    group.pool->layout->for_each_group_on(disk, moved, [&](const PoolLayout::Pieces& pieces) {
-      if (const auto count = std::ranges::count_if(pieces, is_impaired); count > most) {
-        most = count;
-        kept = pieces;
-      }
-    });
+    if (is_impaired(disk)) impaired.push_back(disk);
   }
+  const auto keep_if_worse = [&](const PoolLayout::Pieces& pieces) {
+    if (const auto count = std::ranges::count_if(pieces, is_impaired); count > most) {
+      most = count;
+      kept = pieces;
+    }
+  };
+  group.pool->layout->for_each_group_on(impaired, impaired, moved, std::cref(keep_if_worse));
   for (const std::uint32_t disk : impaired) {
     if (!contains(kept, disk)) std::erase(elements, element_of(disk));
   }

@@ -6,6 +6,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
+#include "models/mechanisms/replication/key_ring.hpp"
 
 namespace nines {
 namespace {
@@ -87,6 +88,8 @@ FailureSets::FailureSets(const System& system, const RareEventSourceList& source
   }
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     if (system.groups[g].pool) add_pool_risks(system, g);
+    const KeyRing* const ring = system.groups[g].key_ring.get();
+    if (ring != nullptr && ring->counting_shard == &system.groups[g]) add_loss_of_keys(*ring, g);
   }
 }
 
@@ -206,8 +209,7 @@ void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
   for (PoolRisk& risk : pool_risks_) {
     // Both risks of a pool can have sets of one size.
     if (is_part_of_pool_risk(elements, risk) &&
-        (risk.sets.filter != ModeFilter::all ||
-         mode_filter_for_impact(impact_index) == ModeFilter::all))
+        (risk.destroyed_pieces > 0 || mode_filter_for_impact(impact_index) == ModeFilter::all))
       return add_unique(risk.sets.impact_indices, impact_index);
   }
   if (elements.size() < 2 || elements.size() > kMaxSetSize ||

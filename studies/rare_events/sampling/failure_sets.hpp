@@ -115,6 +115,9 @@ class FailureSets {
     std::shared_ptr<const StoragePool> pool;
     Threshold sets;  ///< its one term has all carriers, of which only some combinations count
     double share_of_disk_combinations = 1.0;
+    /// How many of the failures must destroy data. They come last, because a piece that is only
+    /// away adds to a loss if the pool has taken writes without it.
+    std::size_t destroyed_pieces = 0;
     std::vector<CutSet> carriers_by_disk = {};
     std::map<std::uint32_t, std::vector<std::uint32_t>> disks_by_carrier = {};
   };
@@ -137,6 +140,7 @@ class FailureSets {
   bool matches_filter(const ForcibleFailure& mode, ModeFilter filter) const {
     return filter == ModeFilter::all || mode.destroys_data || can_destroy_data_[mode.element] == 0;
   }
+  bool can_destroy_data(std::uint32_t element) const { return can_destroy_data_[element] != 0; }
   bool matches_filter(std::uint32_t impairment_type, ModeFilter filter) const {
     return filter == ModeFilter::all || keeps_data_[impairment_type] == 0;
   }
@@ -179,6 +183,7 @@ class FailureSets {
   bool reaches_threshold(const CutSet& elements,
                          std::optional<std::size_t> impact_index = {}) const;
   void add_pool_risks(const System& system, std::size_t g);
+  void add_loss_of_keys(const KeyRing& ring, std::size_t g);
   bool is_part_of_pool_risk(const CutSet& elements, const PoolRisk& risk) const;
   void update_probability(PoolRisk& risk) const;
   double expected_impact(const Threshold& threshold, std::size_t term,

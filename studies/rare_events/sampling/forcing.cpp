@@ -308,6 +308,7 @@ double FailureForcer::impaired_share(PartlyFailedSets& partly_failed,
 /// Like `scan_failure_set`, for the sets of a pool that contain `cause`.
 double FailureForcer::scan_pool_risk(const FailureSets::PoolRisk& risk, std::uint32_t cause,
                                      std::optional<std::uint32_t> required_element) {
+  using enum FailureSets::ModeFilter;
   const auto remaining_s = [&](std::uint32_t element) {
     return impaired_elements_.cause_time_of(element) >= branch_cause_time_
                ? forecast_by_element_[element].remaining_s
@@ -322,15 +323,21 @@ double FailureForcer::scan_pool_risk(const FailureSets::PoolRisk& risk, std::uin
   max_importance = std::max(max_importance, risk.sets.importance);
   double impact_per_share = risk.sets.importance * window_s;
   if (closest.failures_needed == 0) return impact_per_share;
-  PartlyFailedSets& partly_failed =
-      find_or_add_partly_failed_sets(window_s, closest.failures_needed, risk.sets.filter);
+  PartlyFailedSets& partly_failed = find_or_add_partly_failed_sets(
+      window_s, closest.failures_needed, closest.must_destroy_data ? data_destroying : all);
+  const auto is_excluded = [&](std::uint32_t element) {
+    return closest.must_destroy_data && !failure_sets_.can_destroy_data(element);
+  };
   double total_share = 0.0;
-  for (const auto& candidate : closest.candidates)
-    total_share += impaired_share(partly_failed, candidate.element);
+  for (const auto& candidate : closest.candidates) {
+    if (!is_excluded(candidate.element))
+      total_share += impaired_share(partly_failed, candidate.element);
+  }
   const auto needed = static_cast<double>(closest.failures_needed);
   impact_per_share *= std::pow(total_share, needed - 1.0) / std::tgamma(needed + 1.0);
   double sum = 0.0;
   for (const auto& [element, share_of_combinations] : closest.candidates) {
+    if (is_excluded(element)) continue;
     const double impact =
         impact_per_share * share_of_combinations * impaired_share(partly_failed, element);
     partly_failed.expected_impact_by_element[element] += impact;

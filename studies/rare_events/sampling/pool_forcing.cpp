@@ -34,22 +34,26 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
                                               const Model& model, const Simulator& state,
                                               const RemainingTime& remaining_s) {
   const StoragePool& pool = *risk.pool;
-  const bool needs_data_loss = risk.sets.filter == FailureSets::ModeFilter::data_destroying;
+  const bool counts_stale_disks = risk.sets.filter == FailureSets::ModeFilter::all;
+  PoolLayout::DiskList gone_disks;
   gone_for_s_.assign(pool.disks.size(), 0.0);
   for (std::uint32_t d = 0; d < pool.disks.size(); ++d) {
     const bool has_data = state.variable(pool.disks[d].has_data) != 0;
-    if (needs_data_loss ? has_data : state.value(pool.disks[d].serves)) continue;
+    const bool is_gone = risk.destroyed_pieces == 0
+                             ? !state.value(pool.disks[d].serves)
+                             : !has_data || (counts_stale_disks && pool.disks[d].is_stale(state));
+    if (!is_gone || state.variable(pool.disks[d].stage) == StoragePool::kMoved) continue;
     for (const std::uint32_t element : risk.carriers_by_disk[d])
       gone_for_s_[d] = std::max(gone_for_s_[d], remaining_s(element));
     const std::optional<double> rebuilt_s =
         gone_for_s_[d] > 0 ? time_until_rebuilt_s(pool, d, model, state) : std::nullopt;
     if (rebuilt_s) gone_for_s_[d] = has_data ? std::min(gone_for_s_[d], *rebuilt_s) : *rebuilt_s;
+    if (gone_for_s_[d] > 0) gone_disks.push_back(d);
   }
   closest_.failures_needed = risk.sets.size();
   closest_.window_s = 0.0;
   closest_.candidates.clear();
-  const PoolLayout::DiskList moved = pool.moved_disks(state);
-  step_count_ += pool.disks.size();
+  step_count_ += pool.disks.size() * (1 + gone_disks.size());
   const auto visit = [&](const PoolLayout::Pieces& pieces) {
     std::size_t gone = 0;
     double window_s = kNever;
@@ -60,7 +64,7 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
       window_s = std::min(window_s, gone_for_s_[d]);
       has_required = has_required || contains(risk.carriers_by_disk[d], *required);
     }
-    step_count_ += 2;
+    step_count_ += pieces.size();
     const std::size_t needed = risk.sets.size() - std::min(gone, risk.sets.size());
     if (!has_required || needed > closest_.failures_needed) return;
     if (needed < closest_.failures_needed) {
@@ -72,9 +76,13 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
     closest_.window_s = std::max(closest_.window_s, window_s);
     if (needed > 0) count_candidates(risk, pieces);
   };
+  PoolLayout::DiskList of_cause;
   for (const std::uint32_t d : risk.disks_by_carrier.at(cause)) {
-    if (gone_for_s_[d] > 0) pool.layout->for_each_group_on(d, moved, visit);
+    if (gone_for_s_[d] > 0) of_cause.push_back(d);
   }
+  // Following the few pieces that have moved would take most of the time.
+  pool.layout->for_each_group_on(of_cause, gone_disks, {}, std::cref(visit));
+  closest_.must_destroy_data = closest_.failures_needed <= risk.destroyed_pieces;
   weigh_candidates(risk);
   return closest_;
 }
@@ -99,8 +107,10 @@ void PoolScanner::weigh_candidates(const FailureSets::PoolRisk& risk) {
   for (double i = 0.0; i + 1.0 < static_cast<double>(closest_.failures_needed); i += 1.0)
     share_per_group *= (other_pieces - i) / std::max(1.0, others - i);
   for (Closest::Candidate& candidate : closest_.candidates) {
-    candidate.share_of_combinations =
-        std::min(1.0, std::exchange(group_counts_[candidate.element], 0) * share_per_group);
+    const double groups = std::exchange(group_counts_[candidate.element], 0);
+    candidate.share_of_combinations = risk.pool->layout->blocks()
+                                          ? risk.share_of_disk_combinations
+                                          : std::min(1.0, groups * share_per_group);
   }
 }
 

@@ -21,7 +21,8 @@ class PoolScanner {
   /// The placement groups that are closest to the impact of one `FailureSets::PoolRisk`.
   struct Closest {
     std::size_t failures_needed = 0;
-    double window_s = 0.0;  ///< 0: the cause has no piece that is gone
+    bool must_destroy_data = false;  ///< the next failure
+    double window_s = 0.0;           ///< 0: the cause has no piece that is gone
     struct Candidate {
       std::uint32_t element = 0;
       /// Of all ways in which the other needed failures can follow, the share that has the impact.

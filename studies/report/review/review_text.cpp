@@ -240,11 +240,11 @@ class ReviewWriter {
     constexpr std::size_t kMaxFixes = 2;
     std::vector<std::string> written;
     for (const auto& [verdict, fixes] : first_n(review_.missed_incidents, kMaxIncidents)) {
-      notes.push_back({i18n_("Bad day"), verdict.objective.kind == ObjectiveKind::durability
-                                             ? i18n_("{} loses all data for good",
-                                                     incident_label(i18n_, *verdict.worst))
-                                             : objective_label(i18n_, verdict.objective) + " " +
-                                                   event_verdict_text(i18n_, verdict)});
+      notes.push_back({i18n_("Bad day"),
+                       verdict.objective.kind == ObjectiveKind::durability
+                           ? i18n_("{} loses data for good", incident_label(i18n_, *verdict.worst))
+                           : objective_label(i18n_, verdict.objective) + " " +
+                                 event_verdict_text(i18n_, verdict)});
       if (fixes.empty())
         notes.push_back({i18n_("fix"), i18n_("no single change that nines tried")});
       for (const auto& [change, fixed_count] : first_n(fixes, kMaxFixes)) {

@@ -67,7 +67,9 @@ std::vector<ComparedSubject> permanent_losses_and_objectives(const Comparison& c
     }
     for (const RuleVerdict& rule : design.estimates.rules) {
       add(i18n(rule.name), design,
-          rule.is_met ? i18n("met") : i18n("MISSED: {}", i18n(rule.finding)));
+          rule.is_withheld ? i18n("NOT SHOWN: {}", i18n(rule.finding))
+          : rule.is_met    ? i18n("met")
+                           : i18n("MISSED: {}", i18n(rule.finding)));
     }
   }
   return subjects;

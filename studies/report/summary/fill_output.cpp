@@ -45,7 +45,10 @@ std::string fill_text(const Localiser& i18n, const Fill& fill) {
                               fill_percent(*fill.at_end.after_worst_failure))
                        : i18n("; after {0}: {1}", lifetime, at_end);
   }
-  if (fill.is_pool) text += i18n("; fullest disk up to {:.0f} %", 100.0 * highest_share(fill));
+  if (fill.is_pool) {
+    text += after_loss ? i18n("; fullest disk then up to {:.0f} %", 100.0 * highest_share(fill))
+                       : i18n("; fullest disk up to {:.0f} %", 100.0 * highest_share(fill));
+  }
   if (!fill.no_rebuild_without.empty())
     text += i18n("; no rebuild without {}", fill.no_rebuild_without);
   return text;

@@ -80,13 +80,13 @@ std::string incident_outage_text(const Localiser& i18n, const Incident& row) {
 }
 
 std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
-  if (row.permanent_share > 1.0 - kToleratedMissShare) return i18n("all, for good");
+  if (row.permanent_share > 1.0 - kToleratedMissShare) return i18n("for good");
   if (row.permanent_share >= kNotablePermanentShare)
-    return i18n("all, in {} of cases", i18n.rounded_percent(row.permanent_share));
+    return i18n("for good in {} of cases", i18n.rounded_percent(row.permanent_share));
   if (row.recovery_point_s.bad > 0)
     return i18n("{} of writes", typical_and_bad_text(i18n, row.recovery_point_s));
   if (row.permanent_losses_per_year > 0) {
-    return i18n("all, in {} of cases",
+    return i18n("for good in {} of cases",
                 i18n.rounded_percent(row.permanent_losses_per_year / row.per_year.value));
   }
   return row.lost_writes_per_year > 0 ? i18n("rarely") : i18n("none");
@@ -157,7 +157,7 @@ std::string event_harm_text(const Localiser& i18n, const EventVerdict& verdict) 
   const Incident& row = *verdict.worst;
   const bool is_rpo = verdict.objective.is_rpo();
   const EventMisses misses = row.misses_of(verdict.objective.kind);
-  if (row.permanent_share > 0.5 * misses.share.value) return i18n("all data lost for good");
+  if (row.permanent_share > 0.5 * misses.share.value) return i18n("data lost for good");
   if (verdict.objective.kind == ObjectiveKind::rpo_writes && verdict.objective.target > 0) {
     return i18n("loses {} writes on average",
                 format_two_significant_digits(row.lost_writes_per_year / row.per_year.value));

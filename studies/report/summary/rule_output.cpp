@@ -17,6 +17,9 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
     if (!verdict.is_met) {
       lines.push_back(
           {i18n("Rules"), i18n("MISSED {}", broken_rule_text(i18n, verdict)), SummaryTone::bad});
+    } else if (verdict.is_withheld) {
+      lines.push_back({i18n("Rules"), i18n("NOT SHOWN: {}", broken_rule_text(i18n, verdict)),
+                       SummaryTone::warning});
     } else {
       kept.push_back(i18n(verdict.name) +
                      (verdict.finding.empty() ? "" : " (" + i18n(verdict.finding) + ")"));

@@ -189,6 +189,10 @@ SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment) {
   for (const RuleVerdict& rule : assessment.rules) {
     if (!rule.is_met)
       lines.push_back({i18n(rule.name), i18n("MISSED: {}", i18n(rule.finding)), SummaryTone::bad});
+    if (rule.is_withheld) {
+      lines.push_back(
+          {i18n(rule.name), i18n("NOT SHOWN: {}", i18n(rule.finding)), SummaryTone::warning});
+    }
   }
   return lines;
 }

@@ -12,9 +12,11 @@
 
 namespace nines::test {
 
-/// Disk d is in host d % hosts. All times are in hours; failures and repairs are exponential.
+/// Disk d is in host d % hosts, and the first hosts run the monitors. All times are in hours;
+/// failures and repairs are exponential.
 struct PoolCase {
-  int hosts = 0, disks = 0, width = 0, data_pieces = 0, min_healthy = 0;
+  int hosts = 0, disks = 0, width = 0, data_pieces = 0, min_healthy = 0, monitors = 0;
+  double catch_up = 0;
   double disk_mttf = 0, disk_mttr = 0, host_mttf = 0, host_mttr = 0, evicted_after = 0, rebuild = 0;
   std::vector<std::vector<int>> placement_groups = {};
 };
@@ -33,11 +35,14 @@ class ReferencePool {
 
   void run(double horizon) {
     while (now_ < horizon) {
-      const bool is_readable = fewest_pieces(&ReferencePool::serves) >= pool_.data_pieces;
+      const bool is_readable = has_pieces(pool_.data_pieces);
       const bool can_move = hosts_with([&](int d) { return !at(d).is_out; }) >= pool_.width;
       const auto is_rebuilding = [&](int d) {
         return !is_lost_ && is_readable && at(d).is_out && !at(d).has_moved &&
                (can_move || is_usable(d));
+      };
+      const auto is_catching_up = [&](int d) {
+        return is_readable && at(d).is_stale && is_usable(d);
       };
       double next = horizon;
       for (const Part& host : hosts_) next = std::min(next, host.next);
@@ -45,10 +50,17 @@ class ReferencePool {
         next = std::min(next, at(d).next);
         if (at(d).evicted_at > now_) next = std::min(next, at(d).evicted_at);
         if (is_rebuilding(d)) next = std::min(next, now_ + at(d).rebuild_left);
+        if (is_catching_up(d)) next = std::min(next, now_ + at(d).catch_up_left);
       }
-      if (is_lost_ || fewest_pieces(&ReferencePool::serves) < pool_.min_healthy)
-        downtime += next - now_;
+      const bool takes_writes = has_pieces(pool_.min_healthy);
+      if (!takes_writes) downtime += next - now_;
       for (int d = 0; d < pool_.disks; ++d) {
+        if (is_catching_up(d) && (at(d).catch_up_left -= next - now_) < 1e-9)
+          at(d).is_stale = false;
+        if (!is_usable(d)) {
+          at(d).is_stale = has_data(d) && (at(d).is_stale || (takes_writes && next > now_));
+          at(d).catch_up_left = pool_.catch_up;
+        }
         if (is_rebuilding(d) && (at(d).rebuild_left -= next - now_) < 1e-9) at(d).has_moved = true;
       }
       now_ = next;
@@ -59,6 +71,7 @@ class ReferencePool {
 
   double downtime = 0.0;
   double losses = 0.0;
+  double losses_of_recent_writes = 0.0;
 
  private:
   static constexpr double kNotDue = std::numeric_limits<double>::infinity();
@@ -67,8 +80,8 @@ class ReferencePool {
     double next = 0.0;
   };
   struct Disk : Part {
-    bool has_data = true, is_out = false, has_moved = false;
-    double evicted_at = kNotDue, rebuild_left = 0.0;
+    bool has_data = true, is_out = false, has_moved = false, is_stale = false;
+    double evicted_at = kNotDue, rebuild_left = 0.0, catch_up_left = 0.0;
   };
 
   Disk& at(int d) { return disks_[static_cast<std::size_t>(d)]; }
@@ -77,7 +90,14 @@ class ReferencePool {
     return at(d).is_up && hosts_[static_cast<std::size_t>(d % pool_.hosts)].is_up;
   }
   bool has_data(int d) { return at(d).has_data; }
-  bool serves(int d) { return is_usable(d) && has_data(d); }
+  bool is_current(int d) { return has_data(d) && !at(d).is_stale; }
+  bool serves(int d) { return is_usable(d) && is_current(d); }
+  bool has_pieces(int count) {
+    const auto votes = std::count_if(hosts_.begin(), hosts_.begin() + pool_.monitors,
+                                     [](const Part& host) { return host.is_up; });
+    return !is_lost_ && (pool_.monitors == 0 || 2 * votes > pool_.monitors) &&
+           fewest_pieces(&ReferencePool::serves) >= count;
+  }
 
   int fewest_pieces(bool (ReferencePool::*counts)(int)) {
     std::ptrdiff_t fewest = pool_.width;
@@ -105,18 +125,27 @@ class ReferencePool {
     for (Disk& disk : disks_) {
       flip(disk, pool_.disk_mttf, pool_.disk_mttr);
       disk.has_data = disk.has_data && disk.is_up;
+      disk.is_stale = disk.is_stale && disk.has_data;
     }
-    if (is_lost_ || fewest_pieces(&ReferencePool::has_data) >= pool_.data_pieces) return;
+    if (is_lost_ || fewest_pieces(&ReferencePool::is_current) >= pool_.data_pieces) return;
+    if (fewest_pieces(&ReferencePool::has_data) >= pool_.data_pieces)
+      losses_of_recent_writes += 1.0;
     is_lost_ = true;
     losses += 1.0;
   }
 
   void recover() {
     if (is_lost_ && hosts_with([&](int d) { return is_usable(d); }) < pool_.width) return;
+    const bool may_move_back = is_lost_ || has_pieces(pool_.data_pieces);
     for (int d = 0; d < pool_.disks; ++d) {
       Disk& disk = at(d);
       if (is_lost_) disk.is_out = disk.has_moved = true;  // the restore takes no time
-      if (is_usable(d) && (disk.has_data || disk.has_moved)) disk = Disk{{disk.is_up, disk.next}};
+      if (is_usable(d) && disk.has_moved) {
+        if (may_move_back) disk = Disk{{disk.is_up, disk.next}};
+      } else if (is_usable(d) && disk.has_data) {
+        disk.is_out = false;
+        disk.evicted_at = kNotDue;
+      }
       if (!is_usable(d) && !disk.is_out && disk.evicted_at == kNotDue)
         disk.evicted_at = now_ + pool_.evicted_after;
     }

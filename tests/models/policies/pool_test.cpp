@@ -112,6 +112,58 @@ TEST(PoolLoss, NeedsAllPiecesOfOnePlacementGroupToBeDestroyed) {
   EXPECT_EQ(harm("osd-3", 5.5).losses, 0.0);  // osd-1 has been rebuilt
 }
 
+TEST(StalePieces, ServeNothingUntilTheyHaveCaughtUp) {
+  const auto downtime_h = [](const char* keys, double second_at_h) {
+    return harm_of(scripted_pool(2, 2, fmt::format("replicas: 2, rebuild: 4h, {}", keys),
+                                 fault("host-1", 1, 4) + fault("host-2", second_at_h, 7)))
+        .downtime_h;
+  };
+  EXPECT_NEAR(downtime_h("", 3), 7.0, 1e-9);
+  EXPECT_NEAR(downtime_h("", 1), 4.0, 1e-9);  // neither has missed a write when the first returns
+  EXPECT_EQ(downtime_h("", 5.5), 0.0);
+  EXPECT_NEAR(downtime_h("catch_up: 1h", 5.5), 7.0, 1e-9);
+  EXPECT_EQ(downtime_h("catch_up: 1h", 6.5), 0.0);
+  EXPECT_NEAR(downtime_h("block_size: 128MB", 3), 2.0, 1e-9);
+}
+
+TEST(StalePieces, CannotReplaceDestroyedOnes) {
+  const auto losses = [](const char* scheme, const std::string& faults) {
+    return harm_of(scripted_pool(6, 6, fmt::format("{}, rebuild: 9h", scheme), faults)).losses;
+  };
+  const std::string two_disks = dead_disk("osd-2", 2) + dead_disk("osd-3", 3);
+  for (const char* scheme : {"replicas: 3", "parity: 2, set_size: 6"}) {
+    EXPECT_EQ(losses(scheme, fault("host-1", 1, 4) + two_disks), 1.0) << scheme;
+    EXPECT_EQ(losses(scheme, fault("host-1", 1, 0.5) + two_disks), 0.0) << scheme;
+    // With the first disk dead, the pool takes no writes that the host could miss.
+    EXPECT_EQ(losses(scheme, fault("host-1", 2.5, 4) + two_disks), 0.0) << scheme;
+  }
+}
+
+TEST(Blocks, KeepThreeCopiesInExactlyTwoRacks) {
+  std::vector<PoolLayout::Disk> disks;
+  for (std::uint32_t d = 0; d < 24; ++d) disks.push_back({1e13, d % 12, d % 3});
+  const PoolLayout layout = PoolLayout::of_blocks(disks, {1, 2, 1}, 134e6, 5e13);
+  EXPECT_TRUE(layout.any_group_lacks_more_than(2, {0, 1, 3}));
+  EXPECT_FALSE(layout.any_group_lacks_more_than(2, {0, 1, 2}));       // three racks
+  EXPECT_FALSE(layout.any_group_lacks_more_than(2, {0, 3, 6, 9}));    // one rack
+  EXPECT_FALSE(layout.any_group_lacks_more_than(2, {0, 1, 12, 13}));  // two hosts
+}
+
+TEST(Blocks, CoverAsManySetsOfDisksAsIndependentDrawsWould) {
+  std::vector<PoolLayout::Disk> disks;
+  for (std::uint32_t d = 0; d < 60; ++d) disks.push_back({1e13, d % 20});
+  const double sets = 60.0 * 57 * 54 / 6;
+  const PoolLayout layout = PoolLayout::of_blocks(disks, {1, 2, 1}, 1e6, 0.5 * sets * 1e6);
+  double covered = 0.0;
+  for (std::uint32_t a = 0; a < 60; ++a) {
+    for (std::uint32_t b = 0; b < a; ++b) {
+      for (std::uint32_t c = 0; c < b; ++c)
+        covered += layout.any_group_lacks_more_than(2, {c, b, a}) ? 1.0 : 0.0;
+    }
+  }
+  EXPECT_NEAR(covered / sets, 1.0 - std::exp(-0.5), 0.014);
+}
+
 TEST(PoolGrowth, StopsThePoolAt95PerCent) {
   // 0.9 TB pass 0.95 TB after six months of 1 %.
   const std::string keys = "replicas: 3, rebuild: 1h, data: 0.9TB, growth: 1 %/month";
@@ -196,6 +248,8 @@ PoolCase generate_case(std::mt19937_64& random) {
   pool.host_mttr = between(2, 50);
   pool.evicted_after = between(1, 5);
   pool.rebuild = between(15, 40);
+  pool.catch_up = std::max(0, between(-4, 8));
+  pool.monitors = std::min(pool.hosts, std::max(0, 2 * between(0, 3) - 1));
   pool.placement_groups.resize(static_cast<std::size_t>(between(4, 32)));
   return pool;
 }
@@ -209,12 +263,12 @@ components:
     runs_on: {{hosts: host-*, moves: false}}
 groups:
   ceph: {{policy: pool, members: osd-*, set_size: {}, parity: {}, min_healthy: {}, shards: {},
-         evicted_after: {}h, rebuild: {}h, restore: 0s}}
+         evicted_after: {}h, rebuild: {}h, catch_up: {}h, monitors: {}, restore: 0s}}
 services: {{s: {{through: ceph}}}}
 )",
                      p.hosts, p.host_mttf, p.host_mttr, p.disks, p.disk_mttf, p.disk_mttr, p.width,
                      p.width - p.data_pieces, p.min_healthy, p.placement_groups.size(),
-                     p.evicted_after, p.rebuild);
+                     p.evicted_after, p.rebuild, p.catch_up, p.monitors);
 }
 
 /// Returns the difference of two means of `runs` runs each, in standard errors.
@@ -230,6 +284,9 @@ TEST(GeneratedPools, AgreeWithASimulatorThatFollowsEveryPlacementGroup) {
   double downtime_ratios = 0.0;
   double worst = 0.0;
   double downtime_errors = 0.0;
+  double loss_errors = 0.0;
+  double all_losses = 0.0;
+  double stale_losses = 0.0;
   for (int i = 0; i < cases; ++i) {
     PoolCase pool = generate_case(random);
     const std::string yaml = yaml_of(pool);
@@ -244,6 +301,8 @@ TEST(GeneratedPools, AgreeWithASimulatorThatFollowsEveryPlacementGroup) {
       reference.run(kYear_s / kHour_s);
       downtime_s.add(reference.downtime * kHour_s, 0.0);
       losses.add(reference.losses, 0.0);
+      all_losses += reference.losses;
+      stale_losses += reference.losses_of_recent_writes;
     }
     const SimulatedTopology product = run_topology(yaml, fixed_runs(kYear_s, runs));
     const BivariateRunSums& product_downtime_s = product.summary().downtime_and_outage_sums;
@@ -255,15 +314,21 @@ TEST(GeneratedPools, AgreeWithASimulatorThatFollowsEveryPlacementGroup) {
       worst = std::max(worst, std::abs(errors));
     }
     downtime_errors += difference_in_errors(product_downtime_s, downtime_s, runs);
+    loss_errors +=
+        difference_in_errors(product.outcome.summary.groups[0].total_data_losses, losses, runs);
     downtime_ratios += product_downtime_s.x / downtime_s.x;
   }
   // A bias that is too small for one case shows in their sum, which is standard normal without it.
   EXPECT_LT(std::abs(downtime_errors) / std::sqrt(cases), 3.5);
+  EXPECT_LT(std::abs(loss_errors) / std::sqrt(cases), 3.5);
+  EXPECT_GT(stale_losses, 0.05 * all_losses);
   if (quick_or_long(false, true)) {
     EXPECT_NEAR(downtime_ratios / cases, 1.0, 0.01);
   }
-  fmt::print("{} cases: mean ratio of downtime {:.4f}, largest difference {:.1f} standard errors\n",
-             cases, downtime_ratios / cases, worst);
+  fmt::print(
+      "{} cases: mean ratio of downtime {:.4f}, largest difference {:.1f} standard errors; "
+      "{:.0f} % of the losses are of recent writes\n",
+      cases, downtime_ratios / cases, worst, 100.0 * stale_losses / all_losses);
 }
 
 }  // namespace

@@ -210,12 +210,30 @@ TEST(StripedRaid, IsDownExactlyWhenBothDisksOfOneMirrorAreUnavailable) {
   const std::string mode = "cable: {mttf: 99h, mttr: 1h}";
   const std::string links = "links: {sas: {between: [users, d-*], failures: {" + mode + "}}}\n";
   const double expected = 1 - std::pow(1 - 0.01 * 0.01, 3);
-  for (const char* workload : {"", ", workload: {reads: 10/s}"}) {
-    for (const std::string& yaml : {unplugged_mirrors_yaml(mode + ", ", workload, ""),
-                                    unplugged_mirrors_yaml("", workload, links)}) {
-      EXPECT_NEAR(solve_lumped(yaml).services[0].unavailability, expected, 1e-10) << yaml;
-    }
-  }
+  const char* const reads = ", workload: {reads: 10/s}";  // so no disk misses a write
+  for (const std::string& yaml :
+       {unplugged_mirrors_yaml(mode + ", ", reads, ""), unplugged_mirrors_yaml("", reads, links),
+        unplugged_mirrors_yaml("", "", links)})
+    EXPECT_NEAR(solve_lumped(yaml).services[0].unavailability, expected, 1e-10) << yaml;
+}
+
+TEST(RaidMirror, WaitsForTheDiskThatTookTheLatestWrites) {
+  const std::string yaml = R"(nines: 1
+components:
+  d-[1..2]:
+    failures: {cable: {mttf: 99h, mttr: 1h}, f: {mttf: never, mttr: 1h, destroys_data: true}}
+groups: {array: {policy: raid, level: 1, members: d-*, rebuild: 1h, restore: 1h}}
+services: {data: {through: array}}
+)";
+  // Only the failure of the one current disk begins an outage, which ends with its repair. The
+  // other disk is then still away with the probability `away`, which solves a two-state chain.
+  const double rate = 1.0 / 99;
+  const double away = (1.0 + rate) / (2.0 + rate);
+  const double down = 1.0;
+  const double one_up = down / rate;
+  const double both_up = (one_up + (1.0 - away) * down) / (2.0 * rate);
+  EXPECT_NEAR(solve_lumped(yaml).services[0].unavailability, down / (down + one_up + both_up),
+              1e-10);
 }
 
 TEST(StripedRaid, CutSetsAreTheMirrors) {

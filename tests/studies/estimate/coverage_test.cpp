@@ -14,6 +14,7 @@
 #include "studies/run/run_campaign.hpp"
 #include "tests/studies/rare_events/branches_only.hpp"
 #include "tests/support/files.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/support.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
@@ -188,7 +189,9 @@ TEST_P(UndersampledCoverage, IntervalsThatMissTheTrueValueHaveAWarning) {
                           "  f: {policy: active_active, members: [n-11, n-12]}\n"
                           "services: {s: {from: users, through: [a, b, c, d, e, f]}}\n",
                           "")
-          : load_topology_file(library_topology_path(GetParam()));
+          : load_topology_file(GetParam() == "placement-groups"
+                                   ? source_path("tests/coverage/placement-groups.yaml")
+                                   : library_topology_path(GetParam()));
   ASSERT_TRUE(loaded.topology);
   const Topology& topology = *loaded.topology;
   const auto system = compile(topology, DistributionForm::memoryless);
@@ -239,7 +242,8 @@ TEST_P(UndersampledCoverage, IntervalsThatMissTheTrueValueHaveAWarning) {
 
 INSTANTIATE_TEST_SUITE_P(Intervals, UndersampledCoverage,
                          testing::Values("haproxy-keepalived", "six-pairs", "kubernetes-deployment",
-                                         "capacity-n-plus-2", "ceph-pools", "three-of-everything"),
+                                         "capacity-n-plus-2", "placement-groups",
+                                         "three-of-everything"),
                          sanitized_test_param_name);
 
 /// Compares rare-event sampling, stopped at 10 % precision, with the exact Markov solution.

@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/support/paths.hpp"
+#include "topologies/features/pools.hpp"
 #include "topologies/layout/table_layout.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -26,9 +27,13 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
     for (const TableLayout::ComponentCard& other : table.cards)
       EXPECT_TRUE(&card == &other || !card.box.overlaps(other.box)) << card.name;
     const TopologyComponent& component = topology.components[card.components.front()];
+    // A disk without a domain of its own stands in that of its host.
+    const std::size_t placed = component.failure_domains.empty()
+                                   ? fixed_host_of(component).value_or(card.components.front())
+                                   : card.components.front();
     for (const TableLayout::Column& column : table.columns) {
       const bool is_member = std::ranges::any_of(column.domains, [&](std::size_t d) {
-        return members.contains(d) && contains(members.at(d), card.components.front());
+        return members.contains(d) && contains(members.at(d), placed);
       });
       EXPECT_TRUE(is_member || !card.box.overlaps(column.box))
           << card.name << " over " << column.name;

@@ -93,8 +93,8 @@ services: {{volumes: {{through: ceph, workload: {{reads: 10500/s, writes: 4500/s
   };
   expect_output(
       run_on_topology("run", cluster(9), "--runs 100"),
-      "ceph: 60 % of 120 TB usable, 90 % without osd-1; fullest disk up to 104 %; no rebuild\n"
-      "                without rack-1");
+      "ceph: 60 % of 120 TB usable, 90 % without osd-1; fullest disk then up to 104 %; no\n"
+      "                rebuild without rack-1");
   expect_output(run_on_topology("validate", cluster(3)),
                 "'ceph' holds 72 TB, but stops at 95 % of its usable 40 TB");
 }

@@ -214,7 +214,7 @@ TEST_F(Verdicts, DataPlacementIsRackAwareByDefault) {
             0.0);
   EXPECT_EQ(estimate_value(service_json(arguments, sharded_ring_yaml("", "x-*, y-*, z-*")),
                            "data_losses_per_run"),
-            9.0);
+            1.0);
   EXPECT_GT(
       estimate_value(service_json(arguments, sharded_ring_yaml(", placement: random", "x-*, y-*")),
                      "data_losses_per_run"),
