@@ -168,6 +168,8 @@ endif()
 nines_test(solver_tests OPTIMISED LABEL solver TESTS engine/solve LIBRARIES nines_solver)
 nines_test(blocks_tests LABEL engine TESTS engine/run/blocks LIBRARIES nines_engine)
 nines_test(engine_tests LABEL engine TESTS engine LIBRARIES nines_solver nines_reference)
+nines_test(pool_tests OPTIMISED LABEL models TESTS models/policies/generated_pools
+  LIBRARIES nines_studies)
 nines_test(models_tests LABEL models TESTS models manual
   SOURCES manual/all_up.cpp manual/all_of.cpp
   LIBRARIES nines_studies nines_reference)

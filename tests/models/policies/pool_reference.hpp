@@ -7,7 +7,6 @@
 #include <limits>
 #include <random>
 #include <set>
-#include <utility>
 #include <vector>
 
 namespace nines::test {
@@ -31,6 +30,10 @@ class ReferencePool {
         holders_(pool.placement_groups) {
     for (Disk& disk : disks_) disk.next = draw(pool.disk_mttf);
     for (Part& host : hosts_) host.next = draw(pool.host_mttf);
+    for (std::vector<int>& order : orders_) {
+      for (int d = 0; d < pool.disks; ++d) order.push_back(d);
+      std::shuffle(order.begin() + pool.width, order.end(), random);
+    }
   }
 
   void run(double horizon) {
@@ -158,22 +161,22 @@ class ReferencePool {
       at(d).evicted_at = kNotDue;
       at(d).rebuild_left = pool_.rebuild;
     }
-    for (std::size_t g = 0; g < holders_.size(); ++g) place(pool_.placement_groups[g], holders_[g]);
+    bool has_changed = false;
+    for (std::size_t d = 0; d < disks_.size(); ++d) {
+      has_changed = has_changed || was_moved_[d] != disks_[d].has_moved;
+      was_moved_[d] = disks_[d].has_moved;
+    }
+    for (std::size_t g = 0; has_changed && g < holders_.size(); ++g) place(orders_[g], holders_[g]);
   }
 
-  /// Prefers a group's own disks, then those that stand in for them, then any at random.
-  void place(const std::vector<int>& home, std::vector<int>& holders) {
-    const std::vector<int> before = std::exchange(holders, {});
-    const auto offer = [&](int d) {
+  /// Like CRUSH, takes the first disks of a fixed order that are in use and in different hosts.
+  void place(const std::vector<int>& order, std::vector<int>& holders) {
+    holders.clear();
+    for (const int d : order) {
       const auto shares_host = [&](int other) { return other % pool_.hosts == d % pool_.hosts; };
-      if (std::ssize(holders) < pool_.width && !at(d).has_moved &&
-          std::ranges::none_of(holders, shares_host))
-        holders.push_back(d);
-    };
-    std::ranges::for_each(home, offer);
-    std::ranges::for_each(before, offer);
-    while (std::ssize(holders) < pool_.width)
-      offer(std::uniform_int_distribution(0, pool_.disks - 1)(random_));
+      if (std::ssize(holders) == pool_.width) return;
+      if (!at(d).has_moved && std::ranges::none_of(holders, shares_host)) holders.push_back(d);
+    }
   }
 
   const PoolCase& pool_;
@@ -181,6 +184,8 @@ class ReferencePool {
   std::vector<Disk> disks_;
   std::vector<Part> hosts_;
   std::vector<std::vector<int>> holders_;
+  std::vector<std::vector<int>> orders_ = holders_;  ///< a group's own disks, then all at random
+  std::vector<bool> was_moved_ = std::vector<bool>(disks_.size());  ///< at the last placement
   double now_ = 0.0;
   bool is_lost_ = false;
 };
