@@ -25,13 +25,20 @@ def width(estimate):
     return estimate["high"] - estimate["low"]
 
 
+def has_warning(result, subject, key):
+    """The lost writes of a service are those of its groups, which carry the warning."""
+    groups = subject.get("data_groups", []) if key == "lost_writes_per_year" else []
+    return any("seldom_seen" in s for s in [subject, *(result["groups"][g] for g in groups)])
+
+
 def width_ratios(example):
     default = run(example)
     plain = run(example, "--no-rare-events", "--runs", str(default["runs"]))
     return [(width(default[section][name][key]) / width(subject[key]), f"{example}: {name}, {key}")
             for section in ("services", "groups")
-            for name, subject in plain.get(section, {}).items() if "seldom_seen" not in subject
+            for name, subject in plain.get(section, {}).items()
             for key in MEASURES if (subject.get(key) or {}).get("value")
+            and not has_warning(plain, subject, key)
             and 1e-6 < width(subject[key]) / (2 * subject[key]["value"]) <= 0.05]
 
 
