@@ -24,7 +24,7 @@ BlockPlacement::BlockPlacement(std::vector<Disk> disks, int data_pieces, int wid
                                          : (width + racks - 1) / racks;
   max_racks_ = is_replicated && width > 2 ? width - 1 : width;
 
-  // Counts the sets of each size along seeded random paths (Knuth, Math. Comp. 29, 1975).
+  // Counts the sets of each size along seeded random paths (Knuth's estimator).
   constexpr int kPaths = 32;
   std::vector<double> set_counts(static_cast<std::size_t>(width) + 1);
   std::vector<std::uint32_t> choices;
