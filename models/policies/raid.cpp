@@ -144,7 +144,6 @@ void check_raid_restore(const GroupValidator& validator) {
 
 void check_raid(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
-  const GroupFacts& group = validator.group();
   check_raid_restore(validator);
   check_disk_count(validator);
   if (!s.parity.is_invalid() && !is_raidz(s))

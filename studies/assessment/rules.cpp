@@ -261,7 +261,7 @@ RuleVerdict judge_spofs_as_written(const Topology& topology) {
 }
 
 RuleVerdict judge_spofs(const Topology& topology) {
-  const RuleVerdict verdict = judge_spofs_as_written(topology);
+  RuleVerdict verdict = judge_spofs_as_written(topology);
   const auto omits_monitors = [](const auto& g) { return g.pool_layout && !g.spec.monitors; };
   if (!verdict.is_met || std::ranges::none_of(topology.groups, omits_monitors)) return verdict;
   std::vector<Assumption> assumptions = find_assumptions(topology);

@@ -21,9 +21,10 @@ std::vector<PartsCatalogueEntry> parse_catalogue() {
     const YamlValue* const kind = keys.find("kind");
     PartsCatalogueEntry& part = parts.emplace_back(PartsCatalogueEntry{
         name.text, keys.find("about")->text, kind != nullptr ? kind->text : "", {}, {}});
-    if (const YamlValue* const errors_per_bit = keys.find("read_errors"))
+    if (const YamlValue* const errors_per_bit = keys.find("read_errors")) {
       std::from_chars(errors_per_bit->text.data(), std::to_address(errors_per_bit->text.end()),
                       part.read_errors_per_bit.emplace());
+    }
     std::erase_if(keys.entries, [](const MapEntry& entry) {
       return entry.key.text == "about" || entry.key.text == "kind" ||
              entry.key.text == "read_errors";

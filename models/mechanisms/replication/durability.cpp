@@ -229,9 +229,10 @@ class DurabilityTracker final : public Reaction {
     if (members_with_data(context) == 0) {
       holders().clear(context);
       LostData lost{share};
-      if (config_.ring && !loses_keys)
+      if (config_.ring && !loses_keys) {
         lost = {.share = config_.ring->loses_several_shards(context) ? 1.0 : 0.0,
                 .is_incident = false};
+      }
       config_.backups.on_data_lost(context, lost);
       context.set(config_.any_member_has_data, 0);
       return;

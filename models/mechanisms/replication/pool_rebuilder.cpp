@@ -100,7 +100,7 @@ class PoolRebuilder final : public Reaction {
   }
 
   /// Of some disks, those that still hold pieces and match a test, and those that have moved.
-  struct Selection {
+  struct Selection {  // NOLINT(bugprone-exception-escape): moving a small_vector may allocate
     DiskList matching = {};
     DiskList moved = {};
   };

@@ -100,9 +100,10 @@ void FailureSets::update_probability(PoolRisk& risk) const {
     const double share = expected_impaired_share_of_window(element, kYear_s, risk.sets.filter);
     all += share;
     of_disks += disks.size() == 1 ? share : 0.0;
-    if (can_destroy_data(element))
+    if (can_destroy_data(element)) {
       destroying +=
           expected_impaired_share_of_window(element, kYear_s, ModeFilter::data_destroying);
+    }
   }
   if (!(all > 0)) return;
   risk.sets.probability *= std::pow(risk.share_of_disk_combinations, of_disks / all) *
