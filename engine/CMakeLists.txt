@@ -1,7 +1,7 @@
 # Time, chance, events, statistics. Knows nothing of high availability.
 add_library(nines_engine STATIC
   base/check.cpp base/cores.cpp base/deadline.cpp
-  base/json.cpp base/message.cpp base/stable_sort.cpp
+  base/message.cpp
   base/subprocess.cpp base/text.cpp base/utf8.cpp
   random/arithmetic.cpp
   random/composed.cpp random/derived.cpp random/distribution.cpp random/empirical.cpp
@@ -39,7 +39,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(random/simd_kernels.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
 endif()
 target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boost Threads::Threads
-  PRIVATE external::sleef external::utf8proc nlohmann_json::nlohmann_json)
+  nlohmann_json::nlohmann_json PRIVATE external::sleef external::utf8proc Iconv::Iconv)
 # The event loop is one unit, so that its calls can be inlined.
 file(GLOB event_loop run/*.cpp contract/*.cpp random/arithmetic.cpp random/random.cpp)
 set_source_files_properties(${event_loop} PROPERTIES UNITY_GROUP event_loop)

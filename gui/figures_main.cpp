@@ -165,7 +165,7 @@ Json render_study_charts(const std::string& path) {
     if (!bars.empty())
       charts.push_back(chart_to_json(make_tornado_chart(bars, rate_basis, kLanguage), ""));
   }
-  for (const Json& chart_json : design_charts.elements()) charts.push_back(chart_json);
+  for (const Json& chart_json : design_charts) charts.push_back(chart_json);
   return {{"version", version()}, {"figures", std::move(charts)}};
 }
 

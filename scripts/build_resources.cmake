@@ -78,7 +78,7 @@ function(nines_compile_in_units target unit_kb)
   foreach(source ${sources})
     cmake_path(ABSOLUTE_PATH source)
     file(SIZE ${source} size)
-    file(STRINGS ${source} heavy REGEX "^#include <(Eigen|CLI|nlohmann|boost/math)/")
+    file(STRINGS ${source} heavy REGEX "^#include <(Eigen|CLI|nlohmann|boost/math|boost/graph)/")
     if(heavy)  # these libraries cost as much as so much of our source
       math(EXPR size "${size} + 50000")
     endif()

@@ -15,8 +15,7 @@ add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 nines_compile_in_units(nines_rare_events 400)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
-target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE external::sqlite
-  nlohmann_json::nlohmann_json nines_warm)
+target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE external::sqlite nines_warm)
 nines_compile_in_units(nines_studies 270)
 nines_link_first(nines_studies)
 add_dependencies(nines_studies nines_version)
@@ -52,12 +51,16 @@ nines_compile_in_units(nines_lesson 300)
 
 # Text, JSON, CSV, HTML and SVG, for the command line and the GUI.
 file(READ report/format/korean.po korean)
+set(literals "((\"[^\n]*\n)+)")  # a text may continue on further lines
+string(REGEX REPLACE "\n#[^\n]*" "" korean "\n${korean}")
+string(REGEX REPLACE "msgctxt ${literals}msgid " "{\\1, " korean "${korean}")
+string(REPLACE "\nmsgid " "\n{\"\", " korean "${korean}")
+string(REGEX REPLACE "\nmsgstr ${literals}" ", \\1},\n" korean "${korean}")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS report/format/korean.po)
 configure_file(report/format/nines_korean.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_korean.hpp
   @ONLY)
-# A file of its own, so that a new translation recompiles little. Its text is one long literal.
-set_source_files_properties(report/format/korean.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
-  COMPILE_OPTIONS -Wno-overlength-strings)
+# A file of its own, so that a new translation recompiles little.
+set_source_files_properties(report/format/korean.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS report/*.cpp)
 add_library(nines_report STATIC ${sources})
 target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_cold)

@@ -83,12 +83,12 @@ function(nines_test name)
 endfunction()
 
 nines_test(exact_tests LABEL exact TESTS reference/exact reference/structure
-  LIBRARIES nines_studies nlohmann_json::nlohmann_json)
+  LIBRARIES nines_studies)
 nines_test(agreement_tests LABEL agreement TESTS agreement LIBRARIES nines_studies)
 nines_test(lesson_tests AT_ONCE LABEL reference TESTS studies/lesson reference/textbook
   LIBRARIES nines_cli)
 nines_test(reference_tests LABEL reference TESTS reference
-  LIBRARIES nines_studies nlohmann_json::nlohmann_json)
+  LIBRARIES nines_studies)
 
 # Every figure of the library and of generated topologies, and what whole commands print, beside what was
 # recorded.
@@ -191,7 +191,7 @@ nines_test(coverage_tests LABEL long TESTS studies/estimate/coverage
   studies/run/large_model_coverage LIBRARIES nines_studies)
 nines_test(estimate_tests LABEL experiments TESTS studies/estimate studies/fit
   studies/rare_events studies/run studies/uncertainty
-  LIBRARIES nines_cli nines_library nines_reference nlohmann_json::nlohmann_json)
+  LIBRARIES nines_cli nines_library nines_reference)
 add_dependencies(estimate_tests nines)
 nines_test(purchase_tests LABEL reference TESTS studies/purchase studies/plan/plan_command
   studies/report/purchase studies/report/run/run_report LIBRARIES nines_cli)
@@ -231,7 +231,7 @@ add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
 nines_test(verdict_tests LABEL reference TESTS studies/report studies/assessment
-  LIBRARIES nines_cli nlohmann_json::nlohmann_json)
+  LIBRARIES nines_cli)
 add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)
 add_dependencies(purchase_tests nines)
@@ -319,7 +319,7 @@ if(NINES_GUI)
   endif()
   take_tests(sources gui)
   add_executable(gui_tests gui/main.cpp ${sources})
-  target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)
+  target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   add_dependencies(quick_tests gui_tests)
   add_dependencies(long_tests nines_driven)

@@ -8,7 +8,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text|editing/changes)/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver
-  PRIVATE external::yaml Iconv::Iconv ${CMAKE_DL_LIBS} nines_warm)
+  PRIVATE external::yaml ${CMAKE_DL_LIBS} nines_warm)
 nines_compile_in_units(nines_topologies 300)
 nines_link_first(nines_topologies)
 # The one file that knows where the source and the installed data lie, so that the compiler cache

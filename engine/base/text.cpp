@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cctype>
 #include <cerrno>
 #include <cstdint>
@@ -10,6 +11,8 @@
 #include <stdexcept>
 #include <string_view>
 #include <system_error>
+
+#include <iconv.h>
 
 #include <fmt/format.h>
 
@@ -24,40 +27,19 @@ std::uint32_t combine_surrogates(std::uint32_t high, std::uint32_t low) {
   return 0x10000 + ((high - 0xD800) << 10U) + (low - 0xDC00);
 }
 
-/// The byte order of UTF-16 text. Without a byte order mark it is detected by assuming that the
-/// first character is ASCII, so that one of its two bytes is zero.
-enum class ByteOrder : unsigned char { not_utf16, little_endian, big_endian };
-ByteOrder detect_byte_order(std::string_view bytes) {
-  if (bytes.size() < 2 || bytes.size() % 2 != 0) return ByteOrder::not_utf16;
-  const auto first_byte = static_cast<unsigned char>(bytes[0]);
-  const auto second_byte = static_cast<unsigned char>(bytes[1]);
-  if ((first_byte == 0xFF && second_byte == 0xFE) ||
-      (first_byte != 0 && first_byte < 0x80 && second_byte == 0))
-    return ByteOrder::little_endian;
-  if ((first_byte == 0xFE && second_byte == 0xFF) ||
-      (first_byte == 0 && second_byte != 0 && second_byte < 0x80))
-    return ByteOrder::big_endian;
-  return ByteOrder::not_utf16;
-}
-
-std::string from_utf16(std::string_view bytes, ByteOrder order) {
-  const auto unit_at = [&](std::size_t i) -> std::uint32_t {
-    const auto a = static_cast<unsigned char>(bytes[i]);
-    const auto b = static_cast<unsigned char>(bytes[i + 1]);
-    return order == ByteOrder::little_endian ? a | std::uint32_t{b} << 8U
-                                             : b | std::uint32_t{a} << 8U;
-  };
-  std::string out;
-  for (std::size_t i = unit_at(0) == 0xFEFF ? 2 : 0; i + 1 < bytes.size(); i += 2) {
-    const std::uint32_t unit = unit_at(i);
-    if (is_high_surrogate(unit) && i + 3 < bytes.size() && is_low_surrogate(unit_at(i + 2))) {
-      append_utf8(out, combine_surrogates(unit, unit_at(i + 2)));
-      i += 2;
-    } else {
-      append_utf8(out, unit);
-    }
-  }
-  return out;
+/// Returns `bytes` unchanged if they are not valid UTF-16, so that the reader reports them.
+std::string from_utf16(std::string bytes) {
+  std::string utf8(2 * bytes.size(), '\0');
+  char* in = bytes.data();
+  char* out = utf8.data();
+  std::size_t in_left = bytes.size();
+  std::size_t out_left = utf8.size();
+  const iconv_t converter = iconv_open("UTF-8", "UTF-16");
+  if (std::bit_cast<std::intptr_t>(converter) == -1) return bytes;
+  iconv(converter, &in, &in_left, &out, &out_left);
+  iconv_close(converter);
+  utf8.resize(utf8.size() - out_left);
+  return in_left == 0 ? utf8 : bytes;
 }
 
 /// Returns the code unit of an escape such as "\\uD83D" at `offset`, or 0 if there is none.
@@ -78,8 +60,8 @@ std::uint32_t parse_unicode_escape(std::string_view text, std::size_t offset) {
 }  // namespace
 
 std::string normalize_text(std::string bytes) {
-  if (const ByteOrder order = detect_byte_order(bytes); order != ByteOrder::not_utf16)
-    bytes = from_utf16(bytes, order);
+  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF"))
+    bytes = from_utf16(std::move(bytes));
   std::string out;
   out.reserve(bytes.size());
   const bool has_mac_line_ends = bytes.find('\n') == std::string::npos;

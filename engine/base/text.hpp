@@ -7,7 +7,7 @@
 
 namespace nines {
 
-/// Converts text to plain UTF-8. Handles UTF-16 with or without a byte order mark (PowerShell,
+/// Converts text to plain UTF-8. Handles UTF-16 with its byte order mark (PowerShell,
 /// Excel), classic Mac line ends, no-break spaces from web pages, and escaped surrogate pairs
 /// (Python's `json.dump`). Invalid bytes are left for the parser to report.
 std::string normalize_text(std::string bytes);

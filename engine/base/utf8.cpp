@@ -3,6 +3,8 @@
 #include <utf8proc.h>
 
 #include <array>
+#include <cstdlib>
+#include <memory>
 
 namespace nines {
 
@@ -28,6 +30,19 @@ std::size_t find_invalid_utf8(std::string_view text) {
     if (decode_code_point(text, pos) >= 0x80 && pos == start + 1) return start;
   }
   return text.size();
+}
+
+std::string normalise_compatibly(std::string_view text) {
+  utf8proc_uint8_t* mapped = nullptr;
+  const utf8proc_ssize_t size = utf8proc_map(
+      reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &mapped,
+      static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_COMPAT));
+  const std::unique_ptr<void, void (*)(void*)> owner(mapped, std::free);
+  return size < 0 ? std::string(text) : std::string(mapped, mapped + size);
+}
+
+std::uint32_t to_lower_code_point(std::uint32_t code_point) {
+  return static_cast<std::uint32_t>(utf8proc_tolower(static_cast<utf8proc_int32_t>(code_point)));
 }
 
 std::size_t count_code_points(std::string_view text) {

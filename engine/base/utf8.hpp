@@ -1,4 +1,4 @@
-// UTF-8 encoding, decoding and display widths, by utf8proc.
+// UTF-8 encoding, decoding, normalisation and display widths, by utf8proc.
 #pragma once
 
 #include <cstddef>
@@ -15,6 +15,10 @@ std::uint32_t decode_code_point(std::string_view text, std::size_t& pos);
 
 /// Returns the offset of the first invalid UTF-8 sequence, or `text.size()` if there is none.
 std::size_t find_invalid_utf8(std::string_view text);
+
+/// Returns `text` in normalisation form KC, or unchanged if it is not UTF-8.
+std::string normalise_compatibly(std::string_view text);
+std::uint32_t to_lower_code_point(std::uint32_t code_point);
 
 std::size_t count_code_points(std::string_view text);
 

@@ -1,8 +1,9 @@
 #include "engine/solve/chain.hpp"
 
-#include <algorithm>
-#include <limits>
-#include <span>
+#include <utility>
+
+#include <boost/graph/compressed_sparse_row_graph.hpp>
+#include <boost/graph/strong_components.hpp>
 
 namespace nines {
 
@@ -66,74 +67,30 @@ MarkovChain with_absorbing_states(const MarkovChain& chain,
   return result;
 }
 
-/// Numbers a strongly connected component, unless a transition leaves it.
-static void add_class_if_closed(const MarkovChain& chain, std::span<const StateId> states,
-                                ClosedClasses& classes) {
-  // Assign the class id provisionally, so that testing membership is one comparison.
-  const auto class_id = static_cast<std::int32_t>(classes.class_count);
-  for (const StateId state : states) classes.class_of_state[state] = class_id;
-  const auto is_in_class = [&](StateId to) { return classes.class_of_state[to] == class_id; };
-  if (std::ranges::all_of(states, [&](StateId state) {
-        return std::ranges::all_of(chain.outgoing_rates[state].column, is_in_class);
-      })) {
-    ++classes.class_count;
-  } else {
-    for (const StateId state : states) classes.class_of_state[state] = -1;
-  }
-}
-
 ClosedClasses find_closed_classes(const MarkovChain& chain) {
-  constexpr std::uint32_t kUnvisited = std::numeric_limits<std::uint32_t>::max();
-  const std::size_t n = chain.size();
-  ClosedClasses result;
-  result.class_of_state.assign(n, -1);
-  std::vector<std::uint32_t> discovery_index(n, kUnvisited);
-  std::vector<std::uint32_t> low_link(n, 0);
-  std::vector<std::uint8_t> on_stack(n, 0);
-  std::vector<StateId> stack;
-  struct DfsFrame {
-    StateId state;
-    std::uint64_t edge;
-  };
-  std::vector<DfsFrame> dfs_stack;
-  std::uint32_t next_index = 0;
-  const auto enter = [&](StateId state) {
-    discovery_index[state] = low_link[state] = next_index++;
-    stack.push_back(state);
-    on_stack[state] = 1;
-    dfs_stack.push_back({state, chain.outgoing_rates.row_start[state]});
-  };
-  for (StateId root = 0; root < n; ++root) {
-    if (discovery_index[root] != kUnvisited) continue;
-    enter(root);
-    while (!dfs_stack.empty()) {
-      DfsFrame& frame = dfs_stack.back();
-      const StateId state = frame.state;
-      if (frame.edge < chain.outgoing_rates.row_start[state + 1]) {
-        const StateId to = chain.outgoing_rates.column[frame.edge++];
-        if (discovery_index[to] == kUnvisited) {
-          enter(to);
-        } else if (on_stack[to] != 0) {
-          low_link[state] = std::min(low_link[state], discovery_index[to]);
-        }
-        continue;
-      }
-      dfs_stack.pop_back();
-      if (!dfs_stack.empty()) {
-        low_link[dfs_stack.back().state] =
-            std::min(low_link[dfs_stack.back().state], low_link[state]);
-      }
-      if (low_link[state] != discovery_index[state]) continue;
-      // Pop the strongly connected component.
-      std::size_t first = stack.size();
-      do {
-        --first;
-        on_stack[stack[first]] = 0;
-      } while (stack[first] != state);
-      add_class_if_closed(chain, std::span(stack).subspan(first), result);
-      stack.resize(first);
-    }
+  std::vector<std::pair<StateId, StateId>> transitions;
+  transitions.reserve(chain.outgoing_rates.column.size());
+  for (StateId from = 0; from < chain.size(); ++from) {
+    for (const StateId to : chain.outgoing_rates[from].column) transitions.emplace_back(from, to);
   }
+  using Graph =
+      boost::compressed_sparse_row_graph<boost::directedS, boost::no_property, boost::no_property,
+                                         boost::no_property, StateId, std::size_t>;
+  const Graph graph(boost::edges_are_sorted, transitions.begin(), transitions.end(),
+                    static_cast<StateId>(chain.size()), transitions.size());
+  std::vector<std::size_t> component(chain.size());
+  // By component: the number of its class, or -1 if a transition leaves it.
+  std::vector<std::int32_t> classes(boost::strong_components(
+      graph, boost::make_iterator_property_map(component.begin(),
+                                               boost::get(boost::vertex_index, graph))));
+  for (const auto& [from, to] : transitions) {
+    if (component[from] != component[to]) classes[component[from]] = -1;
+  }
+  ClosedClasses result;
+  for (std::int32_t& number : classes) {
+    if (number == 0) number = static_cast<std::int32_t>(result.class_count++);
+  }
+  for (const std::size_t c : component) result.class_of_state.push_back(classes[c]);
   return result;
 }
 

@@ -57,8 +57,7 @@ MarkovChain with_jumps_to_initial(const MarkovChain& chain,
 MarkovChain with_absorbing_states(const MarkovChain& chain,
                                   const std::vector<std::uint8_t>& absorbing);
 
-/// The closed communicating classes of a chain, found by Tarjan's algorithm (SIAM J. Computing 1,
-/// 1972). `class_of_state` is -1 for a transient state.
+/// The closed communicating classes of a chain. `class_of_state` is -1 for a transient state.
 struct ClosedClasses {
   std::vector<std::int32_t> class_of_state;
   std::size_t class_count = 0;

@@ -6,8 +6,6 @@
 
 #include "engine/solve/explorer.hpp"
 
-#include "engine/base/stable_sort.hpp"
-
 namespace nines {
 namespace {
 
@@ -402,7 +400,8 @@ void StateSpaceExplorer::count_equivalent_units(const std::vector<std::uint8_t>&
     order.resize(layout.key_offsets.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     const std::uint64_t* const signatures = unit_signatures_.data() + layout.first_unit;
-    sort_stably(order, [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
+    std::ranges::stable_sort(
+        order, [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
     std::size_t representative = order.front();
     for (std::size_t i = 1; i < order.size(); ++i) {
       const std::size_t unit = order[i];
@@ -429,8 +428,8 @@ void StateSpaceExplorer::canonicalise_state_key() {
     if (std::is_sorted(signatures, signatures + n)) continue;
     std::vector<std::size_t> sorted(n);
     std::iota(sorted.begin(), sorted.end(), std::size_t{0});
-    sort_stably(sorted,
-                [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
+    std::ranges::stable_sort(
+        sorted, [&](std::size_t a, std::size_t b) { return signatures[a] < signatures[b]; });
     std::vector<std::size_t> destination(n);
     for (std::size_t i = 0; i < n; ++i) destination[sorted[i]] = i;
     permute_units(destination, set_index);

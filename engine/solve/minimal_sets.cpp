@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "engine/base/interrupted.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/solve/critical_elements.hpp"
 
 namespace nines {
@@ -216,7 +215,8 @@ class CutSetSearch {
       result.was_interrupted = true;
     }
     result.sets.assign(cut_sets_.begin(), cut_sets_.end());
-    sort_stably(result.sets, [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    std::ranges::stable_sort(result.sets,
+                             [](const auto& a, const auto& b) { return a.size() < b.size(); });
     return result;
   }
 

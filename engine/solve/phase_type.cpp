@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -231,7 +230,7 @@ ErlangMixture fit_hyper_erlang(const Distribution& distribution, int max_phases)
     return moment_error * moment_error - fit.log_likelihood();
   };
   const auto sort_by_loss = [&] {
-    sort_stably(
+    std::ranges::stable_sort(
         fits, [&](const HyperErlangFit& a, const HyperErlangFit& b) { return loss(a) < loss(b); });
   };
   for (HyperErlangFit& fit : fits) fit.iterate(60);

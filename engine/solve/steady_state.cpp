@@ -9,7 +9,6 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/interrupted.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -188,7 +187,8 @@ class MultilevelSolver {
     }
     std::vector<StateId> by_strength(n);
     std::iota(by_strength.begin(), by_strength.end(), StateId{0});
-    sort_stably(by_strength, [&](StateId a, StateId b) { return strength[a] > strength[b]; });
+    std::ranges::stable_sort(by_strength,
+                             [&](StateId a, StateId b) { return strength[a] > strength[b]; });
     fine.coarse_state.assign(n, kUnassigned);
     std::vector<std::uint8_t> aggregate_sizes;
     StateId aggregate_count = 0;

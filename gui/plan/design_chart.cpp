@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "engine/base/stable_sort.hpp"
 #include "gui/charts/painted_plot.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/plan/purchase_summary.hpp"
@@ -94,7 +93,7 @@ void add_design_labels(PaintedPage& page, LabelPlacer& placer,
            i == purchase.runner_up_index;
   };
   std::vector<std::size_t> order = ranking;
-  partition_stably(order, is_leading);
+  std::stable_partition(order.begin(), order.end(), is_leading);
   for (const std::size_t i : order) {
     if (!purchase.designs[i].has_estimates()) continue;
     const PaintedPage::TextStyle style{FontSize::caption,

@@ -5,7 +5,6 @@
 #include <numeric>
 #include <tuple>
 
-#include "engine/base/stable_sort.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/objective_label.hpp"
@@ -103,7 +102,7 @@ double add_order_list(PaintedPage& page, const std::vector<std::vector<std::stri
 std::vector<std::size_t> rank_designs(const PurchaseAnalysis& purchase) {
   std::vector<std::size_t> ranking(purchase.designs.size());
   std::iota(ranking.begin(), ranking.end(), std::size_t{0});
-  sort_stably(ranking, {}, [&](std::size_t i) {
+  std::ranges::stable_sort(ranking, {}, [&](std::size_t i) {
     const CandidateDesign& design = purchase.designs[i];
     return std::tuple(i != purchase.chosen_or_closest_design_index, !design.has_estimates(),
                       design.verdict() == Verdict::missed, design.verdict() != Verdict::met,

@@ -7,7 +7,6 @@
 #include <QEvent>
 #include <QVBoxLayout>
 
-#include "engine/base/stable_sort.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/style/flow_layout.hpp"
@@ -20,7 +19,7 @@ namespace {
 std::vector<std::size_t> indices_by_falling_value(std::size_t count, const auto& value_at) {
   std::vector<std::size_t> order(count);
   std::iota(order.begin(), order.end(), 0);
-  sort_stably(order, std::greater<>(), value_at);
+  std::ranges::stable_sort(order, std::greater<>(), value_at);
   return order;
 }
 

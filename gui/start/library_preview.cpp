@@ -6,7 +6,6 @@
 
 #include <QRegularExpression>
 
-#include "engine/base/stable_sort.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/library_search.hpp"
 #include "topologies/loading/load.hpp"
@@ -91,7 +90,7 @@ LibraryIndex::LibraryIndex() {
     }
     entries_.push_back({std::move(entry), to_utf8(translations)});
   }
-  sort_stably(entries_, {}, [](const IndexedEntry& indexed) {
+  std::ranges::stable_sort(entries_, {}, [](const IndexedEntry& indexed) {
     return std::pair(library_topic_rank(indexed.entry.topic), indexed.entry.topic);
   });
 }

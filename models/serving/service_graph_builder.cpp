@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -246,7 +245,7 @@ ServingSubgraph ServingGraphBuilder::subgraph(ServiceWiring spec,
   // Order the links by their ends, so that equal shards get equal graphs.
   for (ServingGraph::Edge& edge : graph.edges)
     std::tie(edge.a, edge.b) = std::minmax({edge.a, edge.b});
-  sort_stably(graph.edges, {}, [](const auto& e) { return std::pair(e.a, e.b); });
+  std::ranges::stable_sort(graph.edges, {}, [](const auto& e) { return std::pair(e.a, e.b); });
   inner.propagate_active_member_tracking();
   graph.finalize();
 

@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "engine/base/stable_sort.hpp"
 #include "models/serving/serving_internal.hpp"
 
 namespace nines {
@@ -81,7 +80,7 @@ MemberShape shape_of_member(const ServingGraph& graph, const ServingGraph::Membe
     shape.edges.push_back(
         {-1, link.other, kNone<SignalId>, link.usable, graph.edges[to_index(link.edge)].latency_s});
   }
-  sort_stably(shape.edges, {}, &ServingGraph::Edge::b);
+  std::ranges::stable_sort(shape.edges, {}, &ServingGraph::Edge::b);
   inputs.clear();
   shape.visit_bits([&](InputBit& bit) {
     // Even a member that never fails needs a `usable` bit, which is off in an unused slot.
@@ -205,8 +204,8 @@ class MemberPoolBuilder {
       if (is_symmetric[to_index(g)]) append_pools_of_group(graph_, g, is_named_, found);
     }
     // An edge cannot join two slots, so of two pools that are linked directly the larger is kept.
-    sort_stably(found, std::greater<>(),
-                [](const ShapedPool& each) { return each.pool.positions.size(); });
+    std::ranges::stable_sort(found, std::greater<>(),
+                             [](const ShapedPool& each) { return each.pool.positions.size(); });
     std::size_t member_count = 0;
     for (auto& [shape, pool] : found) {
       if (std::ranges::any_of(shape.edges, [&](const auto& edge) { return is_pooled(edge.b); }))

@@ -8,7 +8,6 @@
 #include <numeric>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "studies/assessment/bottleneck.hpp"
 #include "studies/estimate/single_failures.hpp"
@@ -117,7 +116,7 @@ int most_homeless_guests(const Topology& topology, const TopologyHostCluster& cl
                          std::size_t lost_count) {
   std::vector<std::size_t> hosts(cluster.hosts.size());
   std::iota(hosts.begin(), hosts.end(), std::size_t{0});
-  sort_stably(hosts, std::greater<>(), [&](std::size_t h) {
+  std::ranges::stable_sort(hosts, std::greater<>(), [&](std::size_t h) {
     const HostResources& room = cluster.problem.capacities[h];
     return std::tuple(room[2], room[1], room[0]);
   });
@@ -244,8 +243,9 @@ RuleVerdicts judge_sizes(const Topology& topology) {
     if (const std::optional<double> limit = topology.rules.utilisation; limit && fill.is_used())
       verdicts.push_back(judge_fill(topology, fill, PurchaseRule::utilisation, *limit));
   }
-  sort_stably(verdicts, {},
-              [](const RuleVerdict& v) { return std::tuple(v.rule, v.is_met, -v.share_of_limit); });
+  std::ranges::stable_sort(verdicts, {}, [](const RuleVerdict& v) {
+    return std::tuple(v.rule, v.is_met, -v.share_of_limit);
+  });
   return verdicts;
 }
 

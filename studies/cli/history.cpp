@@ -178,7 +178,7 @@ bool asks_for_history_fit(const HistoryOptions& options) {
 void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures) {
   Json json = {
       {"schema_version", report::kJsonSchemaVersion}, {"command", "fit"}, {"version", version()}};
-  append(json.members(), figures.members());
+  json.update(figures);
   json["text"] = text;
   report::print_stdout(output.json ? json.dump(2) + "\n" : text);
 }

@@ -11,7 +11,6 @@
 
 #include "engine/base/deadline.hpp"
 #include "engine/base/hash.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/measures/tallies.hpp"
@@ -463,7 +462,8 @@ double longest_failure_cycle_to_settle_s(const Model& model) {
     cycles_s.emplace_back(cycle_s, &mode);
     failures_per_s += 1.0 / cycle_s;
   }
-  sort_stably(cycles_s, std::greater<>(), [](const auto& entry) { return entry.first; });
+  std::ranges::stable_sort(cycles_s, std::greater<>(),
+                           [](const auto& entry) { return entry.first; });
   double longest_s = 0.0;
   double rarer_per_s = 0.0;
   for (const auto& [cycle_s, mode] : cycles_s) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
 
 namespace nines {
@@ -20,7 +19,8 @@ std::vector<Share> largest_shares(const std::map<Key, BivariateRunSums>& sums_by
                                   std::vector<Share>* minor_shares = nullptr) {
   std::vector<const std::pair<const Key, BivariateRunSums>*> sorted;
   for (const auto& cause : sums_by_cause) sorted.push_back(&cause);
-  sort_stably(sorted, std::greater<>(), [](const auto* cause) { return cause->second.x; });
+  std::ranges::stable_sort(sorted, std::greater<>(),
+                           [](const auto* cause) { return cause->second.x; });
   sorted.resize(
       std::min(sorted.size(), kMaxListedShares + (minor_shares != nullptr ? kMaxMinorShares : 0)));
   std::vector<Share> shares;
@@ -33,7 +33,7 @@ std::vector<Share> largest_shares(const std::map<Key, BivariateRunSums>& sums_by
                             : Estimate{share, share, share};
     (is_listed ? shares : *minor_shares).push_back(std::move(entry));
   }
-  sort_stably(shares, std::greater<>(), [](const Share& s) { return s.share.value; });
+  std::ranges::stable_sort(shares, std::greater<>(), [](const Share& s) { return s.share.value; });
   return shares;
 }
 

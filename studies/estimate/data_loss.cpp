@@ -1,9 +1,9 @@
 #include "studies/estimate/data_loss.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/replication/backups.hpp"
 #include "studies/estimate/measures.hpp"
 
@@ -50,7 +50,7 @@ std::optional<LossProfile> loss_profile(const Estimates& estimates,
     if (estimates.groups[g].losses) append(classes, loss_classes(*estimates.groups[g].losses));
   }
   if (classes.empty()) return std::nullopt;
-  sort_stably(classes, {}, &LossClass::writes);
+  std::ranges::stable_sort(classes, {}, &LossClass::writes);
   double total_per_year = 0.0;
   for (const LossClass& losses : classes) total_per_year += losses.per_year;
   LossProfile profile;

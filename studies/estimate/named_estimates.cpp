@@ -1,5 +1,6 @@
 #include "studies/estimate/named_estimates.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <functional>
 #include <limits>
@@ -8,7 +9,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/measures.hpp"
 
 namespace nines {
@@ -132,7 +132,8 @@ void restore_causes(const Model& model, const EstimatesByKey& saved,
     if (std::ranges::none_of(causes, has_key))
       causes.push_back({{find_trigger(model, key.substr(kCauseKeyPrefix.size()))}, share});
   }
-  sort_stably(causes, std::greater<>(), [](const CauseShare& cause) { return cause.share.value; });
+  std::ranges::stable_sort(causes, std::greater<>(),
+                           [](const CauseShare& cause) { return cause.share.value; });
 }
 
 }  // namespace

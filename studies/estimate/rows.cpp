@@ -52,6 +52,12 @@ std::string format_csv_number(double value) {
   return std::isfinite(value) ? fmt::format("{}", value) : std::string();
 }
 
+Row Row::of(const Json& object) {
+  Row row;
+  for (const auto& [column, cell] : object.items()) row.add(column, cell);
+  return row;
+}
+
 Row& Row::add(std::string column, Json cell) {
   cells.emplace_back(std::move(column), std::move(cell));
   return *this;
@@ -64,14 +70,14 @@ Row& Row::add(const Row& other) {
 
 Json Row::to_json() const {
   Json object = Json::object();
-  object.members() = cells;
+  for (const auto& [column, cell] : cells) object[column] = cell;
   return object;
 }
 
-std::string format_csv_line(const Json::Array& cells) {
+std::string format_csv_line(const Json::array_t& cells) {
   const auto format_field = [](const Json& cell) {
-    return cell.is_string()   ? escape_csv_text(cell.as_string())
-           : cell.is_number() ? format_csv_number(cell.as_number())
+    return cell.is_string()   ? escape_csv_text(cell.get<std::string>())
+           : cell.is_number() ? format_csv_number(cell.get<double>())
            : cell.is_null()   ? ""
                               : cell.dump();
   };
@@ -81,7 +87,7 @@ std::string format_csv_line(const Json::Array& cells) {
 std::string format_csv(const std::vector<Row>& rows) {
   std::string out;
   for (const Row& row : rows) {
-    Json::Array line;
+    Json::array_t line;
     for (const auto& [column, cell] : row.cells)
       line.push_back(&row == &rows.front() ? Json(column) : cell);
     if (!line.empty()) out += format_csv_line(line);

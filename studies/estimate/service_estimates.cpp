@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "engine/base/stable_sort.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/mechanisms/operators/crew.hpp"
 #include "studies/estimate/cause_shares.hpp"
@@ -76,8 +75,9 @@ std::vector<MeasureEstimate> estimate_state_measures(const System& system,
         result.by_component.emplace_back(system.model->components[component].name, mean);
       }
     }
-    sort_stably(result.by_component,
-                [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
+    std::ranges::stable_sort(result.by_component, [](const auto& a, const auto& b) {
+      return a.second.value > b.second.value;
+    });
     results.push_back(std::move(result));
   }
   return results;
@@ -101,7 +101,8 @@ void add_stockout_estimates(const CompiledService& compiled, const ServiceSummar
   MeasureEstimate any{&kStockoutProbability, probability(0), {}};
   for (std::uint32_t i = 0; i < compiled.spare_stocks.size(); ++i)
     any.by_component.emplace_back(compiled.spare_stocks[i].crew, probability(i + 1));
-  sort_stably(any.by_component, std::greater<>(), [](const auto& by) { return by.second.value; });
+  std::ranges::stable_sort(any.by_component, std::greater<>(),
+                           [](const auto& by) { return by.second.value; });
   out.extra_measures.push_back(std::move(any));
 }
 

@@ -8,7 +8,6 @@
 
 #include "engine/base/interrupted.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/failure_trial.hpp"
 #include "studies/estimate/trial_times.hpp"
 #include "topologies/features/load.hpp"
@@ -149,7 +148,7 @@ class WorstSingleFailureCollector {
       if (!spofs_.contains(outage.component_name)) all.self_recovering_outages.push_back(outage);
     }
     // Round, so that floating-point error does not decide the order of equally long outages.
-    sort_stably(
+    std::ranges::stable_sort(
         all.self_recovering_outages, std::greater<>(),
         [](const SelfRecoveringOutage& outage) { return std::round(1e3 * outage.duration_s); });
     return all;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "engine/base/stable_sort.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines {
@@ -47,7 +46,8 @@ class SymmetricCauseShareAverager {
       if (!std::ranges::all_of(equivalent, is_near)) continue;
       for (Estimate* e : equivalent) *e = mean;
     }
-    sort_stably(shares, std::greater<>(), [](const CauseShare& s) { return s.share.value; });
+    std::ranges::stable_sort(shares, std::greater<>(),
+                             [](const CauseShare& s) { return s.share.value; });
   }
 
  private:

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
@@ -323,7 +322,7 @@ void warn_of_undersampled_cut_sets(const Topology& topology, const System& syste
     if (t_critical_value(campaign.confidence, runs) * error_s <
         kToleratedIntervalWidthRatio * upper_margin_s)
       continue;
-    sort_stably(gap.rare_overlaps, [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(gap.rare_overlaps, [](const auto& a, const auto& b) {
       return a.downtime_variance_s2 > b.downtime_variance_s2;
     });
     for (std::size_t i = 0; i < std::min(gap.rare_overlaps.size(), kMaxCutSetWarnings); ++i) {

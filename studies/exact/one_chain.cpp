@@ -11,7 +11,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/solve/interval_distributions.hpp"
 #include "engine/solve/steady_state.hpp"
 #include "engine/solve/transient.hpp"
@@ -277,7 +276,7 @@ class SingleChainSolver {
             {causes_of(*system_.model, compiled, cut), probability / out.unavailability});
       }
     }
-    sort_stably(out.downtime_by_cut_set, [](const auto& a, const auto& b) {
+    std::ranges::stable_sort(out.downtime_by_cut_set, [](const auto& a, const auto& b) {
       return a.downtime_fraction > b.downtime_fraction;
     });
     return out;
@@ -317,8 +316,9 @@ class SingleChainSolver {
         metric.by_component.emplace_back(system_.model->components[component].name,
                                          zero_width_estimate(sum));
       }
-      sort_stably(metric.by_component,
-                  [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
+      std::ranges::stable_sort(metric.by_component, [](const auto& a, const auto& b) {
+        return a.second.value > b.second.value;
+      });
       out.extra_measures.push_back(std::move(metric));
     }
   }

@@ -13,7 +13,6 @@
 #include <boost/math/tools/minima.hpp>
 #include <boost/math/tools/toms748_solve.hpp>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/fit/format.hpp"
 
 namespace nines {
@@ -330,8 +329,8 @@ std::vector<DistributionFit> fit_distributions(const std::vector<Lifetime>& life
   const LifetimeLikelihoodStatistics summary = summarize_lifetimes(lifetimes);
   for (const DistributionFamily& family : kFamilies)
     fits.push_back(LikelihoodFitter(family, summary).estimate(confidence));
-  sort_stably(fits,
-              [](const DistributionFit& a, const DistributionFit& b) { return a.aic < b.aic; });
+  std::ranges::stable_sort(
+      fits, [](const DistributionFit& a, const DistributionFit& b) { return a.aic < b.aic; });
   return fits;
 }
 

@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/fit/outage_dates.hpp"
 #include "studies/fit/vocabulary.hpp"
@@ -422,7 +421,8 @@ class ColumnRoleFinder {
     const auto rank = [&](std::size_t i) {
       return name_match_rank(ColumnRole::lifetime, columns_[i].name_words);
     };
-    sort_stably(candidates, [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
+    std::ranges::stable_sort(candidates,
+                             [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
     const std::size_t best = candidates[0];
     const bool is_vague = rank(best) >= kGenericNameRank;
     if (is_vague &&
@@ -503,7 +503,7 @@ class ColumnRoleFinder {
         candidates.push_back(&c);
       }
     }
-    sort_stably(candidates, [](const auto* a, const auto* b) {
+    std::ranges::stable_sort(candidates, [](const auto* a, const auto* b) {
       return parse_header_unit(a->name).unit_s.has_value() >
              parse_header_unit(b->name).unit_s.has_value();
     });

@@ -28,7 +28,7 @@ class LifetimeReader {
  public:
   LifetimeReader(const std::string& path, std::string text, const LifetimeTableOptions& options)
       : non_csv_format_name_(detect_non_csv_format(text)),
-        result_{SourceText(path, convert_to_utf8(std::move(text))), {}, {}, {}, {}},
+        result_{SourceText(path, std::move(text)), {}, {}, {}, {}},
         options_(options),
         csv_(result_.source.text(), comma_role_for(options.decimal_mark)),
         diagnostics_(result_.source),
@@ -38,6 +38,8 @@ class LifetimeReader {
     if (!non_csv_format_name_.empty()) {
       diagnostics_.add_error(SourceSpan{0, 0}, fmt::format("the file is {}", non_csv_format_name_),
                              "save the table as CSV");
+    } else if (const auto byte = find_foreign_encoding(result_.source.text())) {
+      diagnostics_.add_error(*byte, "the table is not UTF-8", kEncodingHint);
     } else if (csv_.unclosed_quote()) {
       diagnostics_.add_error(*csv_.unclosed_quote(), "this cell has no closing quote",
                              "add the closing quote; double any quote inside a cell");

@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/incidents/verdicts.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
@@ -98,13 +97,13 @@ class IncidentTableBuilder {
     };
     std::vector<Incident> untried, kept;
     for (const auto& [key, rows] : rows_) append(tried_.contains(key) ? kept : untried, rows);
-    sort_stably(untried, {}, largest_share);
+    std::ranges::stable_sort(untried, {}, largest_share);
     double omitted = 0.0;
     for (Incident& row : untried) {
       omitted += largest_share(row);
       if (omitted > kMaxOmittedIncidentShare) kept.push_back(std::move(row));
     }
-    sort_stably(kept, std::greater<>(), &Incident::severity);
+    std::ranges::stable_sort(kept, std::greater<>(), &Incident::severity);
     return kept;
   }
 

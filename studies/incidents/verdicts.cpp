@@ -1,6 +1,6 @@
 #include "studies/incidents/verdicts.hpp"
 
-#include "engine/base/stable_sort.hpp"
+#include <algorithm>
 
 namespace nines {
 namespace {
@@ -49,7 +49,7 @@ std::vector<EventVerdict> find_event_misses(const System& system, const Objectiv
     typical.needs_typical_values = true;
     misses.push_back(std::move(typical));
   }
-  sort_stably(misses, std::greater<>(), gravity_of);
+  std::ranges::stable_sort(misses, std::greater<>(), gravity_of);
   return misses;
 }
 

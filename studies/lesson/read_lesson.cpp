@@ -5,7 +5,6 @@
 #include <stdexcept>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/lesson/files.hpp"
 #include "studies/lesson/name_lookup.hpp"
@@ -436,8 +435,8 @@ std::vector<std::string> bundled_lesson_paths(const std::string& language) {
       find_data_folder("NINES_LESSONS", "studies/lessons") / language;
   std::vector<std::string> names = list_yaml_file_stems(folder);
   // Sort by leading number, so that lesson 10 follows lesson 9.
-  sort_stably(names, {},
-              [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
+  std::ranges::stable_sort(
+      names, {}, [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
   for (std::string& name : names) name = find_yaml_file(folder, name);
   return names;
 }

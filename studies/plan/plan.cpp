@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "studies/assessment/assessment.hpp"
 #include "studies/estimate/cpu_time.hpp"
@@ -144,7 +143,7 @@ PlanScheduler::DesignState* PlanScheduler::next_design_to_confirm() {
   for (const auto& design : design_states_) {
     if (design->is_feasible()) feasible.push_back(design.get());
   }
-  sort_stably(feasible, {}, [](const DesignState* d) {
+  std::ranges::stable_sort(feasible, {}, [](const DesignState* d) {
     return std::pair(d->mean_cost_per_year, d->unavailability);
   });
   for (DesignState* const design : feasible) {

@@ -3,7 +3,6 @@
 #include <functional>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/incidents/verdicts.hpp"
 #include "studies/plan/plan_design.hpp"
 
@@ -31,7 +30,7 @@ bool PlanScheduler::request_event_trials_of_cheapest() {
   for (const auto& design : design_states_) {
     if (design->is_contender()) contenders.push_back(design.get());
   }
-  sort_stably(contenders, {}, &DesignState::mean_cost_per_year);
+  std::ranges::stable_sort(contenders, {}, &DesignState::mean_cost_per_year);
   const auto first = std::ranges::find_if(contenders, [](const DesignState* design) {
     return design->awaits_event_verdict() || design->is_feasible();
   });

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
@@ -142,7 +141,7 @@ void mark_listed_designs(const Study& study, PlanResult& result) {
     const bool is_miss = d.status == DesignStatus::infeasible && d.runs > 0;
     if (is_miss && !d.is_listed && d.cost_per_year < chosen_cost) misses.push_back(&d);
   }
-  sort_stably(misses, {}, &DesignAssessment::unavailability);
+  std::ranges::stable_sort(misses, {}, &DesignAssessment::unavailability);
   for (DesignAssessment* const d : first_n(misses, kMaxNearMisses)) d->is_listed = true;
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/replication/backups.hpp"
 
 namespace nines {
@@ -70,10 +69,11 @@ bool inject_failures(const IncidentEvent& event, IncidentRole role, Playback& pl
   for (std::size_t c = 0; c < all.size(); ++c) {
     if (contains(event.components, all[c].name)) candidates.push_back(c);
   }
-  partition_stably(candidates, [&](std::size_t c) { return all[c].name == event.cause.subject; });
+  std::stable_partition(candidates.begin(), candidates.end(),
+                        [&](std::size_t c) { return all[c].name == event.cause.subject; });
   if (role != IncidentRole::any) {
     const Playback::SystemView view = playback.view();
-    partition_stably(candidates, [&](std::size_t c) {
+    std::stable_partition(candidates.begin(), candidates.end(), [&](std::size_t c) {
       return has_active_role(playback, view, c) == (role == IncidentRole::active);
     });
   }

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/assumptions.hpp"
@@ -222,8 +221,9 @@ void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& l
     topologies.resize(assumptions.size(), topology);
   }
   if (!purchase.is_conclusive || (!purchase.chosen_index && purchase.designs.size() > 1)) return;
-  sort_stably(designs, {},
-              [&](std::size_t d) { return std::fabs(purchase.designs[d].cost_vs_best.value); });
+  std::ranges::stable_sort(designs, {}, [&](std::size_t d) {
+    return std::fabs(purchase.designs[d].cost_vs_best.value);
+  });
   for (const std::size_t design : first_n(designs, kMaxDesignsForInfluence)) {
     add_influences(load_design_topology(*loaded.study, *loaded.base_topology, design), options,
                    purchase);
@@ -235,7 +235,7 @@ void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& l
     assumptions[a].is_negligible = does_influence_decide && assumptions[a].influence == 0.0;
     if (assumptions[a].is_uncertain()) order.push_back(a);
   }
-  sort_stably(order, {}, [&](std::size_t a) {
+  std::ranges::stable_sort(order, {}, [&](std::size_t a) {
     return std::pair(assumptions[a].kind != InputAssumption::Kind::load,
                      -assumptions[a].influence.value_or(1e-9));
   });

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
@@ -21,7 +20,7 @@ std::vector<std::size_t> designs_to_compare(const PurchaseAnalysis& purchase, st
   for (std::size_t d = 0; d < designs.size(); ++d) {
     if (designs[d].has_estimates()) indices.push_back(d);
   }
-  sort_stably(indices, {}, [&](std::size_t d) {
+  std::ranges::stable_sort(indices, {}, [&](std::size_t d) {
     const bool is_close_alternative = d == purchase.runner_up_index ||
                                       d == purchase.cheapest_if_downtime_price_falls ||
                                       d == purchase.cheapest_if_downtime_price_rises;

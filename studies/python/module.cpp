@@ -162,7 +162,8 @@ struct PyResults {
       py::list cells;
       for (const NamedEstimate& named : estimates) {
         const Json cell = to_dataframe_row(named).to_json().at(column);
-        cells.append(cell.is_string() ? py::cast(cell.as_string()) : py::cast(cell.as_number()));
+        cells.append(cell.is_string() ? py::cast(cell.get<std::string>())
+                                      : py::cast(cell.get<double>()));
       }
       table[py::str(column)] = example.is_string() ? py::object(cells) : py::array(cells);
     }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/incidents/changes.hpp"
@@ -90,7 +89,7 @@ std::vector<MissedIncident> find_incident_fixes(const ChangeTrials& trials,
     }
   }
   for (MissedIncident& incident : missed) {
-    sort_stably(incident.fixes, {}, [&](const MissedIncident::Fix& fix) {
+    std::ranges::stable_sort(incident.fixes, {}, [&](const MissedIncident::Fix& fix) {
       return std::pair(missed.size() - fix.fixed_count, fix.change.price_per_year.value_or(kNever));
     });
   }

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/review/change_trials.hpp"
 #include "studies/review/incident_fixes.hpp"
 #include "studies/review/rate_reversal.hpp"
@@ -37,7 +36,8 @@ std::vector<CandidateChange> prerequisites_of(const CandidateChange& change,
 std::vector<std::size_t> indices_by_value(const std::vector<Estimate>& figures) {
   std::vector<std::size_t> order(figures.size());
   std::iota(order.begin(), order.end(), 0);
-  sort_stably(order, std::greater<>(), [&](std::size_t i) { return figures[i].value; });
+  std::ranges::stable_sort(order, std::greater<>(),
+                           [&](std::size_t i) { return figures[i].value; });
   return order;
 }
 
@@ -64,8 +64,8 @@ class Reviewer {
     if (trials_.is_measured(kOriginalVariant)) {
       for (Candidate& candidate : candidates_) update_savings(candidate);
       combine_like_changes();
-      sort_stably(candidates_, std::greater<>(),
-                  [](const Candidate& c) { return main_saving_s(c.result); });
+      std::ranges::stable_sort(candidates_, std::greater<>(),
+                               [](const Candidate& c) { return main_saving_s(c.result); });
       prefer_cheaper_equivalents();
       for (Candidate& candidate : candidates_) decide_after_prerequisites(candidate);
       trials_.measure({{kOriginalVariant, advised_variant_}}, RefinementGoal::totals, budget_s_);
@@ -170,8 +170,8 @@ class Reviewer {
       if (candidate.result.verdict == ChangeVerdict::advised) advised.push_back(&candidate);
     }
     if (advised.empty()) return std::nullopt;
-    sort_stably(advised, std::greater<>(),
-                [](const Candidate* c) { return main_saving_s(c->result); });
+    std::ranges::stable_sort(advised, std::greater<>(),
+                             [](const Candidate* c) { return main_saving_s(c->result); });
     std::vector<ComparedAdvice> advice;
     for (const Candidate* const candidate : advised) {
       if (candidate->alone.before == kOriginalVariant || advice.empty())
@@ -204,8 +204,8 @@ class Reviewer {
       if (c.result.verdict != ChangeVerdict::advised && c.result.verdict != ChangeVerdict::overlaps)
         consider(c.result.change, c.alone, 0.5);
     }
-    sort_stably(measured, {},
-                [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
+    std::ranges::stable_sort(measured, {},
+                             [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
     return measured;
   }
 
@@ -367,7 +367,7 @@ class Reviewer {
         if (worst_first[place] == candidate.result.main_entry) change.main_entry = place;
       }
     }
-    sort_stably(review.changes, {}, [](const ReviewedChange& change) {
+    std::ranges::stable_sort(review.changes, {}, [](const ReviewedChange& change) {
       return std::pair(change.verdict, -main_saving_s(change));
     });
     return review;

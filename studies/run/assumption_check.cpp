@@ -8,7 +8,6 @@
 
 #include "engine/base/deadline.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/assessment/typical_values.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -110,7 +109,8 @@ class TypicalRuns {
       add_unique(idealisations, assumptions_[a].idealisation);
     }
     // The least likely cause goes first, so that fewer sets need simulating.
-    sort_stably(idealisations, std::less<>(), [&](const Idealisation* i) { return largest[i]; });
+    std::ranges::stable_sort(idealisations, std::less<>(),
+                             [&](const Idealisation* i) { return largest[i]; });
     for (const Idealisation* const idealisation : idealisations) {
       AssumptionSet others = all;
       std::erase_if(others, [&](auto a) { return assumptions_[a].idealisation == idealisation; });
@@ -193,8 +193,9 @@ AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
   }
   std::vector<std::size_t> order(all.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  sort_stably(order, std::greater<>(),
-              [&](std::size_t a) { return all[a].hides_outages ? outages_s[a] : 0.0; });
+  std::ranges::stable_sort(order, std::greater<>(), [&](std::size_t a) {
+    return all[a].hides_outages ? outages_s[a] : 0.0;
+  });
   std::vector<CheckedAssumption> sorted;
   for (const std::size_t a : order) sorted.push_back(std::move(all[a]));
   all = std::move(sorted);

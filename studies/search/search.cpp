@@ -6,7 +6,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/single_failures.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/purchase.hpp"
@@ -120,7 +119,8 @@ class DesignSearch {
   bool require_shown_objectives() {
     const double limit_s = cpu_s_ + kSearchPatience_s;
     SearchNodes nodes = all_nodes();
-    partition_stably(nodes, [](const SearchNode* node) { return node->is_precise(); });
+    std::stable_partition(nodes.begin(), nodes.end(),
+                          [](const SearchNode* node) { return node->is_precise(); });
     for (SearchNode* const node : nodes) {
       const auto may_qualify = [&] {
         return node->score.may_be_shown && node->score.violation.value == 0;
@@ -156,7 +156,7 @@ class DesignSearch {
     append(moves, space_.large_moves(best));
     try_moves(best, moves);
     SearchNodes nodes = all_nodes();
-    sort_stably(nodes, {}, [](const SearchNode* n) {
+    std::ranges::stable_sort(nodes, {}, [](const SearchNode* n) {
       return std::pair(std::round(n->score.fixed_cost), n->score.unavailability);
     });
     SearchNodes cheaper, dearer;
@@ -241,7 +241,7 @@ class DesignSearch {
   /// one.
   SearchNode* best_of(SearchNodes nodes) {
     while (true) {
-      sort_stably(nodes, {}, [&](const SearchNode* n) {
+      std::ranges::stable_sort(nodes, {}, [&](const SearchNode* n) {
         return rank(*n) - (n->is_precise() ? kMinRankImprovement : 0.0);
       });
       const auto precise = std::ranges::find_if(nodes, &SearchNode::is_precise);
@@ -395,8 +395,8 @@ class DesignSearch {
     for (const SearchNode* before = nullptr; std::exchange(before, node) != node && has_time();) {
       std::vector<std::string> tiers;
       for (const Tier& tier : find_tiers(node->topology())) tiers.push_back(tier.name);
-      sort_stably(tiers, std::greater<>(),
-                  [&](const auto& t) { return share_within_reach(*node, t); });
+      std::ranges::stable_sort(tiers, std::greater<>(),
+                               [&](const auto& t) { return share_within_reach(*node, t); });
       tiers.emplace_back();
       for (const std::string& tier : tiers) {
         if (!has_time()) return;
@@ -439,7 +439,7 @@ class DesignSearch {
   SearchNodes contenders() {
     SearchNodes chosen{best_of(all_nodes())};
     SearchNodes nodes = all_nodes();
-    sort_stably(nodes, {}, [](const SearchNode* n) {
+    std::ranges::stable_sort(nodes, {}, [](const SearchNode* n) {
       return std::pair(std::round(n->score.cost.value), n->score.unavailability);
     });
     const auto may_qualify = [&](const SearchNode& n) {
@@ -594,7 +594,8 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   if (!found.empty()) append(found, search.neighbours_on_front(*found.front()));
   if (redundant != nullptr) found.push_back(redundant);
   found.push_back(cheapest);
-  sort_stably(found, {}, [](const SearchNode* node) { return node->score.fixed_cost; });
+  std::ranges::stable_sort(found, {},
+                           [](const SearchNode* node) { return node->score.fixed_cost; });
   SearchNodes finalists{search.today()};
   for (SearchNode* const node : found) add_unique(finalists, node);
   SearchSummary& summary = problem.study->search.emplace(search.summary());

@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/definition/perturbation.hpp"
 #include "studies/uncertainty/influence.hpp"
@@ -79,7 +78,7 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
           std::fabs(ratio - 1.0) > kMinReportedChange ? ratio : 1.0;
     }
   }
-  sort_stably(analysis.effects, std::greater<>(), &InputSensitivity::magnitude);
+  std::ranges::stable_sort(analysis.effects, std::greater<>(), &InputSensitivity::magnitude);
   return analysis;
 }
 

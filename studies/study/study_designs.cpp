@@ -6,7 +6,6 @@
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "engine/random/random.hpp"
 #include "studies/study/definition/study.hpp"
@@ -116,7 +115,7 @@ LoadResult load_skipping_removal_changes(const LoadResult& base,
   }
   YamlValue root = base.root;
   // Apply outer paths before the keys inside them, and renames last, since paths use the old names.
-  sort_stably(changes, [](const DocumentChange& a, const DocumentChange& b) {
+  std::ranges::stable_sort(changes, [](const DocumentChange& a, const DocumentChange& b) {
     return std::pair(!a.rename_last_key_to.empty(), a.path.size()) <
            std::pair(!b.rename_last_key_to.empty(), b.path.size());
   });

@@ -7,7 +7,6 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -200,7 +199,7 @@ std::vector<TornadoBar> make_tornado_bars(const Study& study, const StudyEstimat
     }
     bars.push_back(std::move(bar));
   }
-  sort_stably(bars, [](const TornadoBar& a, const TornadoBar& b) {
+  std::ranges::stable_sort(bars, [](const TornadoBar& a, const TornadoBar& b) {
     return a.high.difference.value - a.low.difference.value >
            b.high.difference.value - b.low.difference.value;
   });

@@ -16,7 +16,6 @@
 #include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
-#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
@@ -159,8 +158,6 @@ LoadedStudy load_study_file(const std::string& path) {
     try {
       texts.table_path = resolve_relative_to_study_file(path, table->text);
       texts.table_text = read_document_text(texts.table_path, kMaxDesignTableBytes);
-      if (detect_non_csv_format(texts.table_text).empty())
-        texts.table_text = convert_to_utf8(std::move(texts.table_text));
     } catch (const std::runtime_error& failure) {
       diagnostics.add_error(table->span, Message("the table cannot be read: {}", failure.what()));
     }

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/spellings.hpp"
 #include "models/mechanisms/schedule.hpp"
@@ -170,7 +169,7 @@ void append_kinds_or_policies_section(std::string& out, const std::string& tag_k
     out += fmt::format("| `{}` | {} |\n", variant->name, variant->help);
 
   out += table_header();
-  sort_stably(rows, [](const KeyReferenceRow& a, const KeyReferenceRow& b) {
+  std::ranges::stable_sort(rows, [](const KeyReferenceRow& a, const KeyReferenceRow& b) {
     const auto rank = [](const KeyReferenceRow& row) {
       return row.accepting_schema_indices.size() > 1 ? 0 : 1 + row.accepting_schema_indices[0];
     };

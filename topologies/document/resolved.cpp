@@ -4,7 +4,6 @@
 #include <unordered_set>
 
 #include "engine/base/check.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 
@@ -54,7 +53,7 @@ std::vector<NumericModelInput> ResolvedDocument::inputs_in_use() const {
 OrderedSettings in_document_order(const std::map<std::string, const Setting*>& keys) {
   OrderedSettings ordered(keys.begin(), keys.end());
   // `kind` goes first, even if keys inherited from a type appear earlier in the text.
-  sort_stably(ordered, [](const auto& a, const auto& b) {
+  std::ranges::stable_sort(ordered, [](const auto& a, const auto& b) {
     return std::pair(a.first != "kind", a.second->key_span.begin) <
            std::pair(b.first != "kind", b.second->key_span.begin);
   });

@@ -212,7 +212,7 @@ Json make_keys_optional(Json schema) {
   schema.erase("required");
   for (const char* keys : {"properties", "patternProperties"}) {
     if (!schema.contains(keys)) continue;
-    for (auto& [key, value] : schema[keys].members())
+    for (auto& [key, value] : schema[keys].items())
       value = allow_none_keyword(make_keys_optional(value));
   }
   if (schema.contains("additionalProperties") && schema["additionalProperties"].is_object()) {
@@ -242,7 +242,7 @@ std::string make_json_schema(const MapSchema& map_schema, const std::string& tit
                              const std::string& types_key) {
   Json root = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
   const Json document = to_json_schema(map_schema);
-  for (const auto& [key, value] : document.members()) root[key] = value;
+  for (const auto& [key, value] : document.items()) root[key] = value;
   Json& entries = root["properties"][types_key]["additionalProperties"];
   entries = make_keys_optional(entries);
   return root.dump(2) + "\n";
@@ -252,7 +252,7 @@ std::string topology_json_schema() {
   Json root = {{"$schema", "https://json-schema.org/draft/2020-12/schema"},
                {"title", "nines topology"}};
   Json document = to_json_schema(document_schema());
-  for (auto& [key, value] : document.members()) root[key] = value;
+  for (auto& [key, value] : document.items()) root[key] = value;
 
   Json parts = Json::array({"none"});
   for (const PartsCatalogueEntry& part : catalogue_entries()) parts.push_back(part.name);

@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/language/names.hpp"
@@ -299,11 +298,11 @@ std::vector<DocumentChange> take_range_edits(std::vector<DocumentChange>& change
     return written.contains({change.path[0], change.path[1]}) && !resizes_range(change) &&
            !copies_or_extends_entry(change);
   };
-  const auto first_edit = partition_stably(changes, is_plain);
+  const auto first_edit = std::stable_partition(changes.begin(), changes.end(), is_plain);
   std::vector<DocumentChange> taken(first_edit, changes.end());
   changes.erase(first_edit, changes.end());
   // Resize first, because the other edits may split a range.
-  partition_stably(taken, resizes_range);
+  std::stable_partition(taken.begin(), taken.end(), resizes_range);
   return taken;
 }
 

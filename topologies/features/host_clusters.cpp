@@ -12,7 +12,6 @@
 #include <boost/pending/disjoint_sets.hpp>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/hosting/hosting_keys.hpp"
 #include "models/mechanisms/hosting/hosts.hpp"
 
@@ -302,7 +301,7 @@ class HostClusterFinder {
         guest.hosts.push_back(position_[host_node(host)]);
     }
     // A fleet that cannot move, or has few hosts to choose from, gets its room first.
-    sort_stably(cluster.fleets, {}, [](const TopologyHostCluster::FleetEntry& fleet) {
+    std::ranges::stable_sort(cluster.fleets, {}, [](const TopologyHostCluster::FleetEntry& fleet) {
       return std::tuple(-fleet.guest.priority, fleet.guest.can_move, fleet.guest.hosts.size(),
                         -fleet.guest.requests[2], -fleet.guest.requests[1]);
     });

@@ -6,6 +6,9 @@
 #include <set>
 #include <utility>
 
+#include <boost/graph/adjacency_list.hpp>
+#include <boost/graph/biconnected_components.hpp>
+
 #include "engine/base/lists.hpp"
 #include "topologies/document/relations.hpp"
 #include "topologies/features/hints.hpp"
@@ -109,37 +112,27 @@ class UseFinder {
   }
 
   /// A vertex is on a simple path between two used ones if it shares a biconnected component with a
-  /// root that is linked to all used ones (Hopcroft and Tarjan, CACM 16, 1973).
+  /// root that is linked to all used ones.
   std::vector<bool> find_vertices_between_used_ones() const {
-    constexpr std::size_t kUnvisited = 0;
-    constexpr std::size_t kRootDepth = 1;
-    const std::size_t count = topology_.components.size();
-    std::vector<std::size_t> depth(count, kUnvisited), low(count), parent(count), order;
-    std::vector<std::pair<std::size_t, std::set<std::size_t>::const_iterator>> stack;
-    const auto enter = [&](std::size_t c, std::size_t from) {
-      depth[c] = kRootDepth + 1 + stack.size();
-      low[c] = is_used_[c] ? kRootDepth : depth[c];
-      parent[c] = from;
-      order.push_back(c);
-      stack.emplace_back(c, links_.neighbours_of(c).begin());
-    };
-    for (std::size_t start = 0; start < count; ++start) {
-      if (is_used_[start] && depth[start] == kUnvisited) enter(start, start);
-      while (!stack.empty()) {
-        auto& [c, next] = stack.back();
-        if (next == links_.neighbours_of(c).end()) {
-          low[parent[c]] = std::min(low[parent[c]], low[c]);
-          stack.pop_back();
-        } else if (const std::size_t other = *next++; depth[other] == kUnvisited) {
-          enter(other, c);
-        } else {
-          low[c] = std::min(low[c], depth[other]);
-        }
+    using Graph = boost::adjacency_list<boost::vecS, boost::vecS, boost::undirectedS,
+                                        boost::no_property, std::size_t>;
+    const std::size_t root = topology_.components.size();
+    Graph graph(root + 1);
+    for (std::size_t c = 0; c < root; ++c) {
+      if (is_used_[c]) boost::add_edge(root, c, graph);
+      for (const std::size_t other : links_.neighbours_of(c)) {
+        if (c < other) boost::add_edge(c, other, graph);
       }
     }
-    std::vector<bool> is_on_path(count);
-    for (const std::size_t c : order)
-      is_on_path[c] = parent[c] == c || (is_on_path[parent[c]] && low[c] < depth[parent[c]]);
+    std::vector<bool> has_root(
+        boost::biconnected_components(graph, boost::get(boost::edge_bundle, graph)));
+    for (const auto edge : boost::make_iterator_range(boost::out_edges(root, graph)))
+      has_root[graph[edge]] = true;
+    std::vector<bool> is_on_path(root);
+    for (std::size_t c = 0; c < root; ++c) {
+      for (const auto edge : boost::make_iterator_range(boost::out_edges(c, graph)))
+        is_on_path[c] = is_on_path[c] || has_root[graph[edge]];
+    }
     return is_on_path;
   }
 

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -59,7 +58,7 @@ std::vector<ConfigChange> find_config_changes(const std::vector<ConfigSetting>& 
   }
   std::vector<ConfigChange> changes;
   for (const auto& [name, object] : objects) add_changes_of_object(name, object, changes);
-  sort_stably(changes, {}, &ConfigChange::kind);
+  std::ranges::stable_sort(changes, {}, &ConfigChange::kind);
   return changes;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "engine/base/utf8.hpp"
 #include "topologies/language/csv_times.hpp"
 
 namespace nines {
@@ -245,6 +246,13 @@ CsvCell CsvTable::cell(std::size_t row, std::size_t column) const {
     text = text.substr(1, text.size() - 2);
   }
   return {text, {cell.begin, cell.begin + cell.length}, cell.is_quoted != 0};
+}
+
+std::optional<SourceSpan> find_foreign_encoding(std::string_view text) {
+  // UTF-16 without its byte order mark has null bytes. Some exports end with them, as padding.
+  text = text.substr(0, text.find_last_not_of('\0') + 1);
+  const auto at = static_cast<std::uint32_t>(std::min(find_invalid_utf8(text), text.find('\0')));
+  return at < text.size() ? std::optional(SourceSpan{at, at + 1}) : std::nullopt;
 }
 
 std::string detect_non_csv_format(std::string_view text) {

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "engine/base/utf8.hpp"
 #include "models/declarations/spellings.hpp"
@@ -72,7 +71,7 @@ void Diagnostics::add_ineffective_key_error(const Settings& settings, const char
 
 std::vector<Diagnostic> Diagnostics::sorted() const {
   std::vector<Diagnostic> list = diagnostics_;
-  sort_stably(list, [](const Diagnostic& a, const Diagnostic& b) {
+  std::ranges::stable_sort(list, [](const Diagnostic& a, const Diagnostic& b) {
     return std::pair(a.span.begin, a.span.end) < std::pair(b.span.begin, b.span.end);
   });
   const auto is_duplicate = [](const Diagnostic& a, const Diagnostic& b) {

@@ -617,7 +617,7 @@ std::optional<Diagnostic> diagnose_unreadable_text(const std::string& text) {
         {});
   }
   if (const std::size_t zero = text.find('\0'); zero != std::string::npos)
-    return error_at(zero, "found a NUL byte: this is not a text file", {});
+    return error_at(zero, "found a NUL byte: this is not a text file", "save the file as UTF-8");
   if (const std::size_t bad = find_invalid_utf8(text); bad != text.size())
     return error_at(bad, "invalid UTF-8 byte", "save the file as UTF-8");
   return std::nullopt;

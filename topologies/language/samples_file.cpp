@@ -2,18 +2,17 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "topologies/language/csv.hpp"
 #include "topologies/language/csv_times.hpp"
-#include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
 class DurationSampleReader {
  public:
-  explicit DurationSampleReader(const std::string& content)
-      : text_(convert_to_utf8(content)), table_(text_) {}
+  explicit DurationSampleReader(std::string content) : text_(std::move(content)), table_(text_) {}
 
   DurationSamples read() {
     if (const std::string other_format = detect_non_csv_format(text_); !other_format.empty()) {

@@ -1,4 +1,4 @@
-// Normalises the text of table cells, so that it compares equal across encodings and spellings.
+// Normalises the text of table cells, so that it compares equal across spellings.
 #pragma once
 
 #include <string>
@@ -6,10 +6,6 @@
 #include <vector>
 
 namespace nines {
-
-/// Converts text in Windows code page 949 (Korean) or 1252 (western Europe) to UTF-8. Returns UTF-8
-/// text unchanged.
-std::string convert_to_utf8(std::string text);
 
 /// Normalises `text` for comparison: lower case, ä as ae, full-width letters as ASCII, Hangul
 /// syllables composed, and no surrounding spaces or trailing full stops.

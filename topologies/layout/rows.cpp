@@ -7,7 +7,6 @@
 #include <span>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/layout/chips.hpp"
 #include "topologies/layout/connections.hpp"
 
@@ -63,7 +62,7 @@ void arrange_in_layers(std::span<DiagramRowContents> rows, CallersByGroup& calle
   std::map<std::size_t, double> offsets;  // from the middle of the layer
   auto next = rows.begin();
   for (auto& [depth, layer] : layers) {
-    sort_stably(layer, {}, [&](const DiagramRowContents& row) {
+    std::ranges::stable_sort(layer, {}, [&](const DiagramRowContents& row) {
       double mean = 0.0;
       for (const std::size_t caller : callers[*row.group])
         mean += offsets[caller] / static_cast<double>(callers[*row.group].size());

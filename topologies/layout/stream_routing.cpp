@@ -8,7 +8,6 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/layout/table_layout.hpp"
 
 namespace nines {
@@ -128,7 +127,7 @@ class StreamRouter {
     // Short bundles take the upper lanes, so that few lines cross.
     std::vector<Bundle> by_span;
     for (auto& entry : bundles) by_span.push_back(std::move(entry.second));
-    sort_stably(by_span, {}, &Bundle::span);
+    std::ranges::stable_sort(by_span, {}, &Bundle::span);
     std::map<std::pair<double, double>, int> exit_counts;
     for (const Bundle& bundle : by_span) {
       const Box& source = bundle.source;

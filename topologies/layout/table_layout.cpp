@@ -7,7 +7,6 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/layout/columns.hpp"
 #include "topologies/layout/edge_routing.hpp"
 #include "topologies/layout/relation_routing.hpp"
@@ -209,7 +208,7 @@ class TableLayoutBuilder {
       return end == nullptr ? nullptr : end->group;
     };
     if (!std::ranges::all_of(grid.cards, group_of)) return false;
-    sort_stably(grid.cards, {}, [&](std::size_t c) { return group_of(c)->group; });
+    std::ranges::stable_sort(grid.cards, {}, [&](std::size_t c) { return group_of(c)->group; });
     const ReplicatedGroup* const first = group_of(grid.cards.front());
     const auto count = static_cast<std::size_t>(std::ranges::count(grid.cards, first, group_of));
     if (count > kMaxReplicasPerLine) return false;

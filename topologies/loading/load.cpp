@@ -5,7 +5,6 @@
 #include <functional>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/parts.hpp"
@@ -142,7 +141,8 @@ std::vector<Diagnostic> point_diagnostics_at_part_keys(std::vector<Diagnostic> d
                           ? SourceSpan{}
                           : std::prev(next_entry)->second;
   }
-  sort_stably(diagnostics, {}, [](const Diagnostic& diagnostic) { return diagnostic.span.begin; });
+  std::ranges::stable_sort(diagnostics, {},
+                           [](const Diagnostic& diagnostic) { return diagnostic.span.begin; });
   return diagnostics;
 }
 

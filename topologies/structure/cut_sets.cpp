@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "engine/base/interrupted.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/solve/loss_cut_sets.hpp"
 #include "topologies/structure/circuit_cut_sets.hpp"
 #include "topologies/structure/interchangeable.hpp"
@@ -162,7 +161,7 @@ void add_cuts_of_least_reliable(const std::vector<BasicEvent>& elements,
   const auto down_probability = [&](std::uint32_t e) { return elements[e].down_probability; };
   ElementSet worst(elements.size());
   std::iota(worst.begin(), worst.end(), 0U);
-  sort_stably(worst, std::greater<>(), down_probability);
+  std::ranges::stable_sort(worst, std::greater<>(), down_probability);
   if (down_probability(worst.front()) == down_probability(worst.back())) return;
   worst.resize(std::min(worst.size(), kMaxElements));
   std::ranges::sort(worst);

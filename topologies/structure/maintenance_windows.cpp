@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "engine/base/stable_sort.hpp"
 #include "engine/solve/critical_elements.hpp"
 #include "models/mechanisms/maintenance/maintenance.hpp"
 #include "topologies/structure/interchangeable.hpp"
@@ -53,7 +52,7 @@ std::vector<MaintenanceImpact> find_risky_maintenance_windows(
   const std::vector<std::size_t> positions = positions_in_groups(topology);
   const auto spofs_among = [&](std::vector<std::size_t> candidates) {
     const ComponentStates before = up;
-    sort_stably(candidates, {}, [&](std::size_t c) { return positions[c]; });
+    std::ranges::stable_sort(candidates, {}, [&](std::size_t c) { return positions[c]; });
     std::vector<std::size_t> spofs = find_critical_elements(candidates, up, [&] {
       return function.is_available(up) && quorum.explain_quorum_loss(before, up).empty();
     });

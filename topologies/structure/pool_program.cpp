@@ -4,7 +4,6 @@
 #include <limits>
 #include <utility>
 
-#include "engine/base/stable_sort.hpp"
 #include "topologies/structure/pool.hpp"
 
 namespace nines {
@@ -122,7 +121,8 @@ class PoolCompiler {
     std::vector<std::vector<ConditionId>> keys = shared_conditions_of_each(pool_);
     for (auto v = queue.rbegin(); v != queue.rend(); ++v) {
       std::vector<std::uint32_t>& children = children_[*v];
-      sort_stably(children, [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
+      std::ranges::stable_sort(children,
+                               [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
       if (keys[*v].empty() && !children.empty()) keys[*v] = keys[children.front()];
     }
   }

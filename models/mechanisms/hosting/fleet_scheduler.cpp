@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/watch_lists.hpp"
 
 namespace nines {
@@ -310,8 +309,8 @@ void compile_fleet_scheduler(const std::shared_ptr<HostCluster>& cluster,
     config.rivals.push_back(g);
     watches.variables.push_back(guest.current_host_number);
   }
-  sort_stably(config.rivals, std::greater<>(),
-              [&](std::size_t g) { return cluster->problem.guests[g].priority; });
+  std::ranges::stable_sort(config.rivals, std::greater<>(),
+                           [&](std::size_t g) { return cluster->problem.guests[g].priority; });
   const std::string& name = cluster->fleets.front().component->name;
   if (!config.rivals.empty()) {
     config.after_rivals = model.add_timer(name + "/placement");

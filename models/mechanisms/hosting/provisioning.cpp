@@ -6,7 +6,6 @@
 #include <memory>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/load/member_billing.hpp"
 #include "models/mechanisms/watch_lists.hpp"
 
@@ -389,7 +388,7 @@ void compile_provisioning(CompiledGroup& group, const ProvisioningSpec& spec,
     append(watches.signals, cluster->guests[g].host_connected);
     config.workloads.push_back(std::move(workload));
   }
-  sort_stably(config.workloads, std::greater<>(), [&](const auto& workload) {
+  std::ranges::stable_sort(config.workloads, std::greater<>(), [&](const auto& workload) {
     return cluster->problem.guests[workload.index_in_cluster].priority;
   });
   config.billing.add_to_model(group, prefix + "/rent", model);

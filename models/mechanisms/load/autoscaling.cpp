@@ -9,7 +9,6 @@
 #include <boost/container/small_vector.hpp>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/load/member_billing.hpp"
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/watch_lists.hpp"

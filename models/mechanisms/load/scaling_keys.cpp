@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -187,7 +186,7 @@ std::vector<MinGroupSizeStage> stage_sizes(const ScalingSpec& scaling, std::size
     if (!stage.at_s || stage.min.is_invalid()) continue;
     sizes.push_back({*stage.at_s, stage.min.value_or(max_group_size(scaling, member_count))});
   }
-  sort_stably(sizes, {}, &MinGroupSizeStage::start_s);
+  std::ranges::stable_sort(sizes, {}, &MinGroupSizeStage::start_s);
   return sizes;
 }
 

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <functional>
 
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/failures/stops.hpp"
 #include "models/mechanisms/write_rate.hpp"
 
@@ -36,7 +35,8 @@ Backups::Backups(CompiledGroup& group, const Options& options, WatchList& watche
   writes_of_lifetime_ = group.writes_of_lifetime();
   std::vector<std::reference_wrapper<CompiledBackup>> declared(group.backups.begin(),
                                                                group.backups.end());
-  sort_stably(declared, {}, [](const CompiledBackup& b) { return b.spec.restore->mean(); });
+  std::ranges::stable_sort(declared, {},
+                           [](const CompiledBackup& b) { return b.spec.restore->mean(); });
   for (CompiledBackup& source : declared) {
     const std::string& name = source.spec.name.name;
     const std::string suffix = name.empty() ? "" : " " + name;

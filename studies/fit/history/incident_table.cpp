@@ -371,7 +371,11 @@ RecordKind add_incident_table(const std::string& path, std::string text,
     throw std::invalid_argument(
         fmt::format("{}: the file is {}\nhint: {}", path, format, kIncidentCsvHint));
   }
-  const SourceText source(path, convert_to_utf8(std::move(text)));
+  const SourceText source(path, std::move(text));
+  if (const auto byte = find_foreign_encoding(source.text())) {
+    throw std::invalid_argument(fmt::format("{}:{}: the table is not UTF-8\nhint: {}", path,
+                                            source.position(byte->begin).line, kEncodingHint));
+  }
   IncidentTableReader(source, options, records).read();
   return RecordKind::incidents;
 }

@@ -8,7 +8,6 @@
 #include <fmt/chrono.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -82,7 +81,8 @@ class OutageFinder {
     const std::vector<Period> observed = joined_periods(all_observed_);
     history_.period = {observed.front().begin_s, observed.back().end_s};
     for (const Period& period : observed) history_.any_observed_s += period.length_s();
-    sort_stably(history_.outages, {}, [](const ObservedOutage& o) { return o.period.begin_s; });
+    std::ranges::stable_sort(history_.outages, {},
+                             [](const ObservedOutage& o) { return o.period.begin_s; });
     history_.kind == RecordKind::pods ? find_reboots() : find_common_causes();
     count_failures();
     return std::move(history_);

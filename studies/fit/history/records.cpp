@@ -58,10 +58,9 @@ bool is_json_text(std::string_view text) {
 void add_records(const std::string& path, std::string text, const RecordOptions& options,
                  Records& records) {
   if (text.empty()) throw std::invalid_argument(path + ": the file is empty");
-  const RecordKind kind =
-      is_json_text(text)
-          ? add_json_records(path, convert_to_utf8(std::move(text)), options, records)
-          : add_incident_table(path, std::move(text), options, records);
+  const RecordKind kind = is_json_text(text)
+                              ? add_json_records(path, std::move(text), options, records)
+                              : add_incident_table(path, std::move(text), options, records);
   if (records.kind.value_or(kind) != kind) {
     throw std::invalid_argument(path +
                                 ": this is another kind of record than the files before it\n"

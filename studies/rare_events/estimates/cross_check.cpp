@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 
 namespace nines {
@@ -170,7 +169,7 @@ std::vector<SamplingWarning> find_causes_missed_by_branches(const System& system
   const double peak = unexplained_excess_impact(outcome, impact_index, plain.total.max_x) /
                       static_cast<double>(plain.runs);
   if (missed.empty() && peak > min_excess) add({.detail = fallback_name}, peak, 1);
-  sort_stably(missed, std::greater<>(), &SamplingWarning::cause_share_of_estimate);
+  std::ranges::stable_sort(missed, std::greater<>(), &SamplingWarning::cause_share_of_estimate);
   return missed;
 }
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/base/stable_sort.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 
 namespace nines {
@@ -106,7 +105,7 @@ ImpactUpperBound compute_impact_upper_bound(
     std::vector<UnsampledSourceWorstCase> sources,
     const std::function<double(const UnsampledSourceWorstCase&)>& impact_per_event,
     double largest_observed_impact, double max_events_per_run) {
-  sort_stably(sources, std::greater<>(), impact_per_event);
+  std::ranges::stable_sort(sources, std::greater<>(), impact_per_event);
   ImpactUpperBound bound;
   double max_impact = 0.0;
   for (const UnsampledSourceWorstCase& source : sources) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/cpu_time.hpp"
 
 namespace nines {
@@ -114,7 +113,7 @@ struct BlameCandidate {
 /// Elements that are in no cut set go first, because forcing cut sets never finds their impact.
 void choose_causes_of_later_failures(std::vector<BlameCandidate> candidates,
                                      RarityAndBlameRules& rules) {
-  sort_stably(candidates, {}, [](const BlameCandidate& a) {
+  std::ranges::stable_sort(candidates, {}, [](const BlameCandidate& a) {
     return std::pair(a.is_in_failure_set, a.impaired_time_share);
   });
   double blame_budget = kMaxTotalBlamedTimeShare;

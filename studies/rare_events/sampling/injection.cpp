@@ -6,7 +6,6 @@
 
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/rare_events/attribution/attribution.hpp"
 
@@ -43,7 +42,7 @@ std::vector<SimilarFailureModes> group_similar_failure_modes(const System& syste
   }
   std::vector<SimilarFailureModes> result;
   for (auto& [kind, peers] : by_kind) result.push_back(std::move(peers));
-  sort_stably(result, {}, &SimilarFailureModes::size);
+  std::ranges::stable_sort(result, {}, &SimilarFailureModes::size);
   return result;
 }
 

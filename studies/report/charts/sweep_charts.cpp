@@ -6,7 +6,6 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/rows.hpp"
 #include "studies/study/study_estimates.hpp"
 #include "topologies/language/quantity.hpp"
@@ -238,7 +237,8 @@ class SweepChartBuilder {
         if (values_[d] && level(d, f) && change(d) > change(highest)) highest = d;
       }
     }
-    sort_stably(rows, {}, [&](const auto& row) { return change(row[1]) - change(row[2]); });
+    std::ranges::stable_sort(rows, {},
+                             [&](const auto& row) { return change(row[1]) - change(row[2]); });
     chart().subtitle = i18n_("change from {}, with one factor varied at a time",
                              sweep_value_text(i18n_, view_.measure, values_.front()->value));
     chart().x.unit = value_axis_.unit;
@@ -322,22 +322,22 @@ std::string sweep_value_text(const Localiser& i18n, const SweepMeasure& measure,
 }
 
 std::string stored_results_csv(const StoredResults& results) {
-  Json::Array header{"design"};
+  Json::array_t header{"design"};
   for (const Factor& factor : results.study().factors) header.emplace_back(factor.name);
   for (const char* const name : {"finished", "subject", "measure", "value", "low", "high"})
     header.emplace_back(name);
   if (!results.other_release.empty()) header.emplace_back("simulator");
   std::string out = format_csv_line(header);
   for (std::size_t d = 0; d < results.statuses.size(); ++d) {
-    Json::Array levels{Json(d + 1)};
+    Json::array_t levels{Json(d + 1)};
     for (const std::optional<std::string>& label : level_labels(results.study(), d))
       levels.emplace_back(label.value_or(""));
     levels.emplace_back(results.statuses[d] == StoredResults::Status::finished);
     for (const auto& [measure, column] : results.columns) {
       if (!column[d]) continue;
-      Json::Array cells = levels;
-      append(cells, Json::Array{measure.subject, measure.key, column[d]->value, column[d]->low,
-                                column[d]->high});
+      Json::array_t cells = levels;
+      append(cells, Json::array_t{measure.subject, measure.key, column[d]->value, column[d]->low,
+                                  column[d]->high});
       if (!results.other_release.empty()) cells.emplace_back(results.other_release);
       out += format_csv_line(cells);
     }

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/text.hpp"
 #include "topologies/features/covered_events.hpp"
 
@@ -65,7 +64,8 @@ std::string format_outage_cause(const std::vector<Cause>& causes, const Translat
   labels.reserve(causes.size());
   for (const Cause& cause : causes) labels.push_back(label_of_cause(cause, translate));
   // A reason at the end would seem to apply to all causes.
-  partition_stably(labels, [](const CauseLabel& label) { return !label.reason.empty(); });
+  std::stable_partition(labels.begin(), labels.end(),
+                        [](const CauseLabel& label) { return !label.reason.empty(); });
   const bool is_reason_shared = std::ranges::all_of(
       labels, [&](const CauseLabel& label) { return label.reason == labels.front().reason; });
   std::string text = join(labels, " + ", [&](const CauseLabel& label) {

@@ -4,7 +4,6 @@
 #include <array>
 #include <cctype>
 #include <cstdint>
-#include <deque>
 
 #include "engine/base/check.hpp"
 #include "engine/base/utf8.hpp"
@@ -12,39 +11,6 @@
 
 namespace nines::report {
 namespace {
-
-/// Returns the text between the quotes of a catalogue line. Its escapes are \n, \" and \\.
-std::string unquote_catalogue_text(std::string_view line) {
-  std::string text;
-  for (std::size_t i = line.find('"') + 1; i + 1 < line.size(); ++i) {
-    const bool is_escaped = line[i] == '\\';
-    if (is_escaped) ++i;
-    text += is_escaped && line[i] == 'n' ? '\n' : line[i];
-  }
-  return text;
-}
-
-struct ParsedCatalogue {
-  explicit ParsedCatalogue(std::string_view file) {
-    std::string_view context;
-    std::string_view english;
-    for (std::size_t end = 0; (end = file.find('\n')) != file.npos; file.remove_prefix(end + 1)) {
-      const std::string_view line = file.substr(0, end);
-      if (line.empty() || line.starts_with('#')) continue;
-      const std::string_view text = texts.emplace_back(unquote_catalogue_text(line));
-      if (line.starts_with("msgctxt")) {
-        context = text;
-      } else if (line.starts_with("msgid")) {
-        english = text;
-      } else if (!english.empty()) {  // the empty `msgid` is the file's header
-        const bool is_new = entries.try_emplace({std::exchange(context, {}), english}, text).second;
-        CHECK(is_new && line.starts_with("msgstr"), "korean.po: duplicate or invalid: {}", line);
-      }
-    }
-  }
-  std::deque<std::string> texts;  ///< a deque, because `entries` points into these strings
-  Catalogue entries;
-};
 
 enum class FinalSound : unsigned char { vowel, l, other_consonant };
 
@@ -94,8 +60,16 @@ FinalSound final_sound_of(std::string_view text) {
 }  // namespace
 
 const Catalogue& korean_catalogue() {
-  static const ParsedCatalogue kCatalogue(kKoreanPo);
-  return kCatalogue.entries;
+  static const Catalogue kCatalogue = [] {
+    Catalogue catalogue;
+    for (const auto& [context, english, korean] : kKoreanEntries) {
+      const bool is_new = catalogue.try_emplace({context, english}, korean).second;
+      CHECK(is_new, "korean.po has two entries for: {}", english);
+    }
+    catalogue.erase({"", ""});  // the file's header
+    return catalogue;
+  }();
+  return kCatalogue;
 }
 
 std::string resolve_korean_particles(std::string korean) {

@@ -224,12 +224,12 @@ const std::map<std::string_view, const char*> kDefaultDescriptions{
 };
 
 void add_default_descriptions(Json& schema) {
-  if (schema.is_array()) std::ranges::for_each(schema.elements(), add_default_descriptions);
+  if (schema.is_array()) std::ranges::for_each(schema, add_default_descriptions);
   if (!schema.is_object()) return;
-  for (auto& [key, child] : schema.members()) {
+  for (auto& [key, child] : schema.items()) {
     add_default_descriptions(child);
     if (key != "properties") continue;
-    for (auto& [name, property] : child.members()) {
+    for (auto& [name, property] : child.items()) {
       const auto description = kDefaultDescriptions.find(name);
       if (description == kDefaultDescriptions.end() || property.contains("description")) continue;
       property["description"] = description->second;
@@ -250,9 +250,9 @@ Json nullable(Json schema) { return {{"anyOf", {std::move(schema), {{"type", "nu
 
 Json object_schema_of(const Json& required, const Json& optional) {
   std::vector<std::string> names;
-  for (const auto& [name, schema] : required.members()) names.push_back(name);
+  for (const auto& [name, schema] : required.items()) names.push_back(name);
   return {{"type", "object"},
-          {"properties", Row{required.members()}.add({optional.members()}).to_json()},
+          {"properties", Row::of(required).add(Row::of(optional)).to_json()},
           {"required", names},
           {"additionalProperties", false}};
 }
@@ -261,7 +261,7 @@ Json command_output_schema(const char* command, const Json& required, const Json
   Row header{{{"schema_version", {{"const", kJsonSchemaVersion}}},
               {"command", {{"const", command}}},
               {"version", kStringType}}};
-  return object_schema_of(header.add({required.members()}).to_json(), optional);
+  return object_schema_of(header.add(Row::of(required)).to_json(), optional);
 }
 
 Json schema_properties_of_row(const Row& example) {
@@ -279,7 +279,7 @@ Json map_schema_of(Json values) {
 
 Json with_per_run_properties(const Json& properties) {
   Json result = Json::object();
-  for (const auto& [key, schema] : properties.members()) {
+  for (const auto& [key, schema] : properties.items()) {
     result[key] = schema;
     const auto run_key = per_run_key(key);
     if (!run_key) continue;
@@ -293,7 +293,7 @@ Json with_per_run_properties(const Json& properties) {
 
 std::string schema_document_text(const char* title, Json body, Json definitions) {
   Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
-  for (const auto& [key, value] : body.members()) schema[key] = value;
+  for (const auto& [key, value] : body.items()) schema[key] = value;
   if (!definitions.empty()) schema["$defs"] = std::move(definitions);
   add_default_descriptions(schema);
   return schema.dump(2) + "\n";

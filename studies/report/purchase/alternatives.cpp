@@ -6,7 +6,6 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 
@@ -211,7 +210,7 @@ std::vector<std::string> cheaper_design_texts(const PurchaseReportFormatter& p,
                                               std::size_t max_count) {
   std::vector<const CandidateDesign*> cheaper = designs_that_spend(p, -1.0);
   std::erase(cheaper, p.design_at(p.purchase.runner_up_index));
-  sort_stably(cheaper, {}, [&](const CandidateDesign* d) {
+  std::ranges::stable_sort(cheaper, {}, [&](const CandidateDesign* d) {
     return p.has_priced_losses() ? d->costs.total.value : d->downtime_per_year_s.value;
   });
   std::vector<std::string> texts;
@@ -237,7 +236,7 @@ std::vector<const CandidateDesign*> costlier_designs_worth_naming(
     const bool is_better = d->downtime_vs_best_s.high < 0 || loses_less_data(*d, *p.best_design());
     return d == p.design_at(p.purchase.runner_up_index) || (!is_better && d != upfront_design);
   });
-  sort_stably(designs, {}, [&](const CandidateDesign* d) {
+  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
     return std::tuple(d != upfront_design, is_dominated(p, *d),
                       std::round(d->costs.spending_excluding_losses()),
                       d->downtime_per_year_s.value);

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/names.hpp"
@@ -77,7 +76,7 @@ std::string assumption_rows_html(const PurchaseReportFormatter& p, const InputAs
 std::string assumptions_table_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<InputAssumption> assumptions = p.purchase.assumptions;
-  sort_stably(assumptions, {}, [&](const InputAssumption& a) {
+  std::ranges::stable_sort(assumptions, {}, [&](const InputAssumption& a) {
     return std::tuple(p.purchase.find_tipping_point(a) == nullptr, a.kind,
                       -a.influence.value_or(0.0));
   });
@@ -336,7 +335,7 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) designs.push_back(&design);
-  sort_stably(designs, {}, [&](const CandidateDesign* d) {
+  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
     return std::tuple(d != p.best_design(), d != p.design_at(p.purchase.runner_up_index),
                       !d->was_resimulated, !d->has_estimates(), d->costs.total.value);
   });

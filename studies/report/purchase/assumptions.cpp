@@ -5,7 +5,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "topologies/features/load.hpp"
@@ -50,7 +49,7 @@ std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> sorted_t
     if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
       tipping_points.emplace_back(&a, trial);
   }
-  sort_stably(tipping_points, {}, [](const auto& tipping_point) {
+  std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
     return std::pair(std::fabs(std::log(tipping_point.second->input_multiplier)),
                      -tipping_point.first->influence.value_or(0.0));
   });
@@ -106,7 +105,7 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
   std::vector<const InputAssumption*> by_influence;
   by_influence.reserve(p.purchase.assumptions.size());
   for (const InputAssumption& a : p.purchase.assumptions) by_influence.push_back(&a);
-  sort_stably(by_influence, std::greater<>(), &InputAssumption::influence);
+  std::ranges::stable_sort(by_influence, std::greater<>(), &InputAssumption::influence);
   for (const InputAssumption* const input : by_influence) {
     const InputAssumption& a = *input;
     if (a.is_open()) open.push_back(p.assumption_name(a));

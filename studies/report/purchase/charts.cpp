@@ -5,7 +5,6 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/purchase/sections.hpp"
 
@@ -232,7 +231,7 @@ PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
     if (design.has_estimates() && (is_shown || is_leading)) designs.push_back(&design);
   }
   if (designs.size() < 2) return {};
-  sort_stably(designs, {}, [&](const CandidateDesign* d) {
+  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
     return std::tuple(d != p.best_design(), d != runner_up, is_dominated(p, *d),
                       std::fabs(d->costs.spending_excluding_losses() -
                                 p.best_design()->costs.spending_excluding_losses()));

@@ -3,7 +3,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/load/scaling_keys.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/break_even.hpp"
@@ -323,7 +322,8 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
     if (design.has_estimates() && design.verdict() != Verdict::missed)
       contenders.push_back(&design);
   }
-  sort_stably(contenders, {}, [](const CandidateDesign* d) { return d->costs.total.value; });
+  std::ranges::stable_sort(contenders, {},
+                           [](const CandidateDesign* d) { return d->costs.total.value; });
   // Drop designs that cost significantly more than a design that meets the objectives.
   const auto cheapest_feasible =
       std::ranges::find(contenders, Verdict::met, &CandidateDesign::verdict);

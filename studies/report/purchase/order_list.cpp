@@ -5,7 +5,6 @@
 #include <functional>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/purchase_formatter.hpp"
@@ -21,8 +20,9 @@ std::string times_text(std::size_t count, const std::string& label) {
 }
 
 std::vector<PartCosts> dearest_first(std::vector<PartCosts> parts) {
-  sort_stably(parts, std::greater<>(),
-              [](const PartCosts& part) { return std::pair(part.upfront, part.running_costs); });
+  std::ranges::stable_sort(parts, std::greater<>(), [](const PartCosts& part) {
+    return std::pair(part.upfront, part.running_costs);
+  });
   return parts;
 }
 

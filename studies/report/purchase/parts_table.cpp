@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/sections.hpp"
@@ -49,7 +48,7 @@ class PartsTable {
   /// Lists up to `max_parts` parts. If there are more, the cheapest ones share the last row.
   PageBlock lay_out(std::size_t max_parts) const {
     std::vector<PartCosts> parts = costs_.parts;
-    sort_stably(parts, std::greater<>(), &PartCosts::total);
+    std::ranges::stable_sort(parts, std::greater<>(), &PartCosts::total);
     const std::size_t listed = parts.size() > max_parts ? max_parts - 1 : parts.size();
     PageBlock rows;
     Amounts others;

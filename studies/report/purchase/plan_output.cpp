@@ -8,7 +8,6 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/measures/service_hours.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
@@ -385,7 +384,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
     has_misses |= d.is_listed && !d.is_pareto_optimal && result.chosen_index != d.design_index;
   }
   const bool list_all = shown.size() == result.designs.size();
-  sort_stably(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
+  std::ranges::stable_sort(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
     return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
            std::pair(!b->invalid_reason.empty(), b->cost_per_year);
   });

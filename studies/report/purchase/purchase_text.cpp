@@ -1,7 +1,8 @@
 #include "studies/report/purchase/purchase_text.hpp"
 
+#include <algorithm>
+
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/design_notes.hpp"
@@ -81,7 +82,7 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
   std::size_t uncertain = 0;
   std::vector<std::string> open;
   std::vector<InputAssumption> by_influence = purchase.assumptions;
-  sort_stably(by_influence, std::greater<>(), &InputAssumption::influence);
+  std::ranges::stable_sort(by_influence, std::greater<>(), &InputAssumption::influence);
   for (const InputAssumption& a : by_influence) {
     if (a.is_open()) open.push_back(a.input.display_name());
     tried += a.was_sensitivity_tested ? 1 : 0;
@@ -220,7 +221,7 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
   plan["currency"] = purchase.currency;
   for (const CandidateDesign& design : purchase.designs) {
     if (!design.has_estimates()) continue;
-    Json& entry = plan["designs"].elements().at(design.assessment.design_index);
+    Json& entry = plan["designs"].at(design.assessment.design_index);
     entry["lifetime_costs"] = lifetime_costs_json(design.costs);
     if (design.break_even_downtime_price)
       entry["break_even_per_hour"] = estimate_json(*design.break_even_downtime_price);

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/assumed.hpp"
@@ -310,8 +309,9 @@ class ReviewWriter {
         others.push_back(entry);
       }
     }
-    sort_stably(others, std::greater<>(),
-                [&](std::size_t entry) { return std::fabs(change.saved_s[entry].value); });
+    std::ranges::stable_sort(others, std::greater<>(), [&](std::size_t entry) {
+      return std::fabs(change.saved_s[entry].value);
+    });
     std::vector<std::string> parts;
     for (const std::size_t entry : others) {
       const double saved_s = change.saved_s[entry].value;

@@ -69,7 +69,7 @@ void add_extra_measures(Json& json, const std::vector<MeasureEstimate>& estimate
 /// Returns `per_year`, with the matching per-run field inserted after each yearly rate.
 Json with_per_run_fields_inserted(const Json& per_year, const Json& per_run) {
   Json json = Json::object();
-  for (const auto& [key, value] : per_year.members()) {
+  for (const auto& [key, value] : per_year.items()) {
     json[key] = value;
     if (const auto run_key = per_run_key(key)) json[*run_key] = per_run.at(key);
   }
@@ -319,7 +319,7 @@ std::string report_json(const RunReportData& report) {
   Json json = json_header("run", report.topology);
   json["seed"] = campaign.seed;
   json["runs"] = report.outcome.summary.runs;
-  json["horizon_s"] = Json::finite_or_null(campaign.horizon_s);
+  json["horizon_s"] = campaign.horizon_s;
   json["confidence"] = campaign.confidence;
   json["stopped_by"] = stop_reason_name(report.outcome.stop_reason);
   if (report.uses_exponential_distributions) json["memoryless"] = true;

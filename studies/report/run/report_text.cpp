@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/run/text_sections.hpp"
@@ -213,8 +212,8 @@ void merge_standbys_and_sort_by_utilisation(const Topology& topology,
     components.emplace_back("the active member of " + group.name,
                             Estimate{active_utilisation, active_utilisation, active_utilisation});
   }
-  sort_stably(components, std::greater<>(),
-              [](const auto& component) { return component.second.value; });
+  std::ranges::stable_sort(components, std::greater<>(),
+                           [](const auto& component) { return component.second.value; });
 }
 
 std::string risks_and_extra_measures_text(const Topology& topology, const ServiceEstimates& s,
@@ -393,7 +392,7 @@ std::string service_text(const RunReportData& report, const ServiceEstimates& s,
 std::string services_table_text(const RunReportData& report,
                                 std::vector<const ServiceEstimates*> services, std::size_t max_rows,
                                 const AnsiStyle& style) {
-  sort_stably(services, [](const auto* a, const auto* b) {
+  std::ranges::stable_sort(services, [](const auto* a, const auto* b) {
     return a->unavailability.value > b->unavailability.value;
   });
   std::size_t name_width = 7;

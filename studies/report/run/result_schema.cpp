@@ -42,7 +42,7 @@ Json measures_schema(const auto& measures, Json optional,
 /// Adds a schema for each extra service or group measure: `columns`, plus a per-component list.
 void add_extra_measure_schemas(Json& service, Json& group, const Json& columns) {
   const Json component =
-      object_schema_of(Row().add("component", kStringType).add({columns.members()}).to_json());
+      object_schema_of(Row().add("component", kStringType).add(Row::of(columns)).to_json());
   const Json measure_schema = object_schema_of(columns, {{"by", array_schema_of(component)}});
   for (const Measure* const measure : extra_service_measures())
     service[measure->key] = with_description(measure_schema, measure->help);

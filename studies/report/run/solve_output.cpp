@@ -97,7 +97,7 @@ std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& r
 
 // ---- JSON ------------------------------------------------------------------------------------
 
-Json value_json(double x) { return {{"value", Json::finite_or_null(x)}}; }
+Json value_json(double x) { return {{"value", x}}; }
 
 template <class MeasureType, class ExactType>
 void add_exact_measure_json(Json& json, const MeasureType& measure, const ExactType& exact) {
@@ -168,23 +168,23 @@ void flatten_metrics(const Json& json, const std::string& subject, const std::st
                      std::vector<NamedEstimate>& metrics) {
   const auto add = [&](const std::string& measure, const Json& entry) {
     if (!entry.is_object() || !entry.contains("value") || entry.at("value").is_null()) return;
-    const double value = entry.at("value").as_number();
+    const double value = entry.at("value").get<double>();
     metrics.push_back({subject, prefix + measure, {value, value, value}});
   };
-  for (const auto& [key, v] : json.members()) {
+  for (const auto& [key, v] : json.items()) {
     add(key, v);
     if (key == "horizon") flatten_metrics(v, subject, prefix + "horizon_", metrics);
     const Json& list = v.is_object() && v.contains("by") ? v.at("by") : v;
-    for (const Json& e : list.is_array() ? list.elements() : Json::Array()) {
+    for (const Json& e : list.is_array() ? list : Json::array()) {
       if (e.contains("component")) {
-        add(key + ":" + e.at("component").as_string(), e);
+        add(key + ":" + e.at("component").get<std::string>(), e);
       } else if (e.contains("at_s")) {
-        add(fmt::format("unavailable_at_{}_s", e.at("at_s").as_number()), e.at("unavailable"));
+        add(fmt::format("unavailable_at_{}_s", e.at("at_s").get<double>()), e.at("unavailable"));
       } else if (e.contains("outages")) {
-        add(fmt::format("probability_of_{}_outages", e.at("outages").as_number()),
+        add(fmt::format("probability_of_{}_outages", e.at("outages").get<double>()),
             e.at("probability"));
       } else {
-        const std::string set = join(e.at("set").elements(), " + ", &Json::as_string);
+        const std::string set = join(e.at("set").get<std::vector<std::string>>(), " + ");
         add("downtime_share of " + set, e.at("downtime_share"));
       }
     }

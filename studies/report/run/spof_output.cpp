@@ -9,7 +9,6 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
@@ -128,7 +127,7 @@ std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& 
   std::vector<std::size_t> order(s.cut_sets.sets.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
   if (has_probability) {
-    sort_stably(order, [&](std::size_t a, std::size_t b) {
+    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
       return s.cut_probability[a] > s.cut_probability[b];
     });
   }
@@ -160,7 +159,8 @@ std::string format_importance(const StructuralAnalysis& s, const AnsiStyle& styl
   std::vector<double> criticality(s.importance.size());
   for (const std::uint32_t i : order)
     criticality[i] = round_for_sorting(s.importance[i].criticality);
-  sort_stably(order, std::greater<>(), [&](std::uint32_t i) { return criticality[i]; });
+  std::ranges::stable_sort(order, std::greater<>(),
+                           [&](std::uint32_t i) { return criticality[i]; });
   constexpr std::size_t kMaxNameWidth = 24;  // keeps the table within 80 columns
   std::size_t width = 10;
   const std::size_t row_count = std::min(order.size(), kMaxSpofRows);
@@ -419,7 +419,7 @@ std::string format_spof_csv(const SpofResult& result) {
       rows.push_back(
           make_row(s.service, element_name(s, i), is_spof[i]).add(importance_measures_row(s, i)));
       for (auto& [column, cell] : rows.back().cells) {
-        if (cell.is_number() && std::isinf(cell.as_number())) cell = "inf";
+        if (cell.is_number() && std::isinf(cell.get<double>())) cell = "inf";
       }
     }
   }

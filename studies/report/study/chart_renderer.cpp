@@ -50,14 +50,15 @@ std::vector<ReportChart> run_chart_program(const std::string& store_path) {
         "{}: failed to draw the charts\nhint: add --no-figures to write the report without charts",
         program));
   }
-  if (json.at("version").as_string() != version()) {
+  if (json.at("version").get<std::string>() != version()) {
     throw std::runtime_error(fmt::format("{}: is version {}, but nines is version {}", program,
-                                         json.at("version").as_string(), version()));
+                                         json.at("version").get<std::string>(), version()));
   }
   std::vector<ReportChart> charts;
-  for (const Json& f : json.at("figures").elements()) {
-    charts.push_back({f.at("key").as_string(), f.at("of").as_string(), f.at("title").as_string(),
-                      f.at("light").as_string(), f.at("dark").as_string()});
+  for (const Json& f : json.at("figures")) {
+    charts.push_back({f.at("key").get<std::string>(), f.at("of").get<std::string>(),
+                      f.at("title").get<std::string>(), f.at("light").get<std::string>(),
+                      f.at("dark").get<std::string>()});
   }
   return charts;
 }

@@ -353,7 +353,7 @@ std::string config_comparison_text(const Comparison& comparison, const DesignOri
 
 void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
   auto origin = origins.begin();
-  for (Json& design : designs.elements()) {
+  for (Json& design : designs) {
     if (design.contains("problem") || origin == origins.end()) continue;
     const auto& [name, summary, difference, findings, accepted, omitted, costs] = *origin++;
     for (const CheckFinding& finding : findings) {

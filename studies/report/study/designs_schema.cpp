@@ -17,10 +17,9 @@ Json with_verdict_schemas(Json design) {
 
 /// Adds the "estimates" and "differences" lists to the schema properties of a design.
 Json with_estimate_list_schemas(Json design) {
-  const Json difference =
-      Row{schema_properties_of_row(to_row(NamedEstimate{}, "service")).members()}
-          .add("sure", kBooleanType)
-          .to_json();
+  const Json difference = Row::of(schema_properties_of_row(to_row(NamedEstimate{}, "service")))
+                              .add("sure", kBooleanType)
+                              .to_json();
   design["estimates"] =
       array_schema_of(object_schema_of(schema_properties_of_row(to_row(NamedEstimate{}))));
   design["differences"] =

@@ -8,7 +8,6 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/version/version.hpp"
@@ -81,7 +80,7 @@ std::vector<const EstimatedDesign*> designs_to_show(const std::vector<EstimatedD
     }
     return 1.0;
   };
-  sort_stably(shown, [&](const auto* a, const auto* b) {
+  std::ranges::stable_sort(shown, [&](const auto* a, const auto* b) {
     return unavailability_of(a) < unavailability_of(b);
   });
   shown.resize(kMaxTableRows);

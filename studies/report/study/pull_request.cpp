@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/review/import_summary.hpp"
@@ -73,7 +72,8 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
     if (d.is_of_whole_service()) rows.push_back(&d);
   }
   if (rows.size() > kMaxCommentRows) {
-    partition_stably(rows, [](const DesignDifference* d) { return d->is_significant(); });
+    std::stable_partition(rows.begin(), rows.end(),
+                          [](const DesignDifference* d) { return d->is_significant(); });
   }
   std::string out = fmt::format(
       "| measure | {} | {} | difference ({:.4g} % confidence interval) |\n"

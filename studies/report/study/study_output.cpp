@@ -629,8 +629,7 @@ std::string comparison_json(const Comparison& comparison,
   json["designs"] = Json::array();
   auto skipped_design = skipped.begin();
   const auto add_skipped = [&] {
-    for (; skipped_design != skipped.end() &&
-           skipped_design->index == json["designs"].elements().size();
+    for (; skipped_design != skipped.end() && skipped_design->index == json["designs"].size();
          ++skipped_design) {
       json["designs"].push_back({{"name", skipped_design->name},
                                  {"problem", skipped_design->reason},

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/hosting/hosting_keys.hpp"
 #include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/summary/similar_components.hpp"
@@ -78,8 +77,8 @@ class CauseShareGrouper {
     }
     std::vector<LabelledDowntimeCause> causes;
     for (const auto& [label, share] : shares) causes.push_back({label, share});
-    sort_stably(causes, std::greater<>(),
-                [](const LabelledDowntimeCause& c) { return c.share.value; });
+    std::ranges::stable_sort(causes, std::greater<>(),
+                             [](const LabelledDowntimeCause& c) { return c.share.value; });
     return causes;
   }
 

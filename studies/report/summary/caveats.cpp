@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "models/mechanisms/schedule.hpp"
 #include "studies/assessment/bottleneck.hpp"
@@ -39,9 +38,10 @@ std::string insufficient_sampling_warning(const SummaryContext& context) {
     append(service_warnings, s->warnings);
     may_miss_outages = may_miss_outages || may_underestimate_downtime(*s);
   }
-  partition_stably(service_warnings, [](const SamplingWarning& warning) {
-    return warning.reason != SamplingWarning::Reason::check_skipped;  // it names no cause
-  });
+  std::stable_partition(
+      service_warnings.begin(), service_warnings.end(), [](const SamplingWarning& warning) {
+        return warning.reason != SamplingWarning::Reason::check_skipped;  // it names no cause
+      });
   std::erase_if(service_warnings, [&](const SamplingWarning& warning) {
     if (warning.reason != SamplingWarning::Reason::not_estimated) return false;
     not_estimated = sampling_warning_text(i18n, warning);
@@ -114,8 +114,8 @@ std::vector<Remedy> spof_remedies(const SummaryContext& context) {
   std::vector<Remedy> remedies;
   for (const auto& [name, downtime_s] : downtime_s_by_spof)
     remedies.push_back({Remedy::Kind::double_element, name});
-  sort_stably(remedies, std::greater<>(),
-              [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
+  std::ranges::stable_sort(remedies, std::greater<>(),
+                           [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
   remedies.resize(std::min(remedies.size(), kMaxSuggestions));
   remedies.push_back({Remedy::Kind::show_spofs});
   return remedies;

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/findings.hpp"
@@ -212,7 +211,7 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
                          : context.i18n("none: no group in this model can lose writes"),
              .place = TerminalPlace::elsewhere}};
   }
-  sort_stably(losses, std::greater<>(), [](const auto& entry) {
+  std::ranges::stable_sort(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
                      entry.second.data_losses_per_year.value_or(Estimate{}).value);
   });
@@ -252,8 +251,9 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
   for (const ServiceEstimates* const s : context.top_level_services) {
     if (s->single_failures) append(pauses, s->single_failures->self_recovering_outages);
   }
-  sort_stably(pauses, std::greater<>(),
-              [](const SelfRecoveringOutage& p) { return std::round(1e3 * p.duration_s); });
+  std::ranges::stable_sort(pauses, std::greater<>(), [](const SelfRecoveringOutage& p) {
+    return std::round(1e3 * p.duration_s);
+  });
   std::erase_if(pauses, [&](const SelfRecoveringOutage& pause) {
     return !seen.emplace(pause.component_name, pause.ended_by).second;
   });

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/hosting/placement.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "studies/report/format/schema_builders.hpp"
@@ -57,8 +56,8 @@ std::string fill_text(const Localiser& i18n, const Fill& fill) {
 Json use_json(const Fill::Use& use) {
   return {{"used", use.used},
           {"capacity", use.capacity},
-          {"share", Json::finite_or_null(use.share())},
-          {"fullest_share", Json::finite_or_null(use.share_of_fullest_disk())}};
+          {"share", use.share()},
+          {"fullest_share", use.share_of_fullest_disk()}};
 }
 
 Json uses_json(const Fill::Uses& uses) {
@@ -71,7 +70,7 @@ Json uses_json(const Fill::Uses& uses) {
 
 SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill) {
   std::vector<Fill> sorted = fill;
-  sort_stably(sorted, std::greater<>(), highest_share);
+  std::ranges::stable_sort(sorted, std::greater<>(), highest_share);
   SummaryLines lines;
   for (const Fill& f : sorted) {
     const double limit = f.resource == Fill::Resource::storage ? kPoolNearlyFull : kRoomTolerance;

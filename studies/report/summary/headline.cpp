@@ -4,7 +4,6 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"

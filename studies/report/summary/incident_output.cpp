@@ -16,8 +16,7 @@ constexpr std::size_t kMaxIncidentsInDetails = 12;
 Json incident_json(const Incident& row) {
   constexpr std::array kRoles{"any", "active", "standby", "bad_release"};
   const auto spread = [](const TypicalAndBad& amount) {
-    return Json{{"p50", Json::finite_or_null(amount.typical)},
-                {"p90", Json::finite_or_null(amount.bad)}};
+    return Json{{"p50", amount.typical}, {"p90", amount.bad}};
   };
   Json events = Json::array();
   for (const IncidentEvent& event : row.events) {

@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/incidents/changes.hpp"
 #include "studies/report/format/cause_label.hpp"
@@ -219,7 +218,8 @@ std::vector<std::string> incident_table_lines(const Localiser& i18n,
 std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Estimates& estimates,
                                                std::size_t max_count, const std::string& service) {
   std::vector<SharedIncident> all = incidents_of_services(i18n, estimates, service);
-  sort_stably(all, std::greater<>(), [](const SharedIncident& i) { return i.worst->severity(); });
+  std::ranges::stable_sort(all, std::greater<>(),
+                           [](const SharedIncident& i) { return i.worst->severity(); });
   std::erase_if(all, [](const SharedIncident& i) {
     return i.worst->outage_s.bad + i.worst->recovery_point_s.bad == 0 &&
            !i.worst->loses_data_for_good() && !i.is_named_by_verdict &&
@@ -234,7 +234,7 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
     return std::tuple(i.worst == worst, i.is_named_by_verdict, i.worst == worst_event,
                       i.largest_yearly_share > kNotableYearlyShare ? i.largest_yearly_share : 0.0);
   };
-  sort_stably(all, std::greater<>(), importance);
+  std::ranges::stable_sort(all, std::greater<>(), importance);
   const bool has_several_services =
       service.empty() && std::ranges::count_if(estimates.services, [](const ServiceEstimates& s) {
                            return !s.parent_service_index;
@@ -248,8 +248,8 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
     if (has_several_services && i.service_count == 1)
       notable.back().cells.front() += fmt::format(" ({})", truncate_text(i.service, 16));
   }
-  sort_stably(notable, std::greater<>(),
-              [](const NotableIncident& i) { return i.incident->severity(); });
+  std::ranges::stable_sort(notable, std::greater<>(),
+                           [](const NotableIncident& i) { return i.incident->severity(); });
   return notable;
 }
 
@@ -292,7 +292,7 @@ std::string permanent_loss_text(const Localiser& i18n, const ServiceEstimates& s
                                                   : i18n(", {:.1f} nines of durability", shown));
   std::vector<Incident> rows =
       service.incidents ? service.incidents->rows : std::vector<Incident>();
-  sort_stably(rows, std::greater<>(), &Incident::permanent_losses_per_year);
+  std::ranges::stable_sort(rows, std::greater<>(), &Incident::permanent_losses_per_year);
   for (const Incident& row : first_n(rows, 2)) {
     const double share = row.permanent_losses_per_year * basis.period_years() / count.value;
     if (share > 0.01)

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -189,8 +188,8 @@ SummaryContext make_summary_context(const RunReportData& report, const SummaryOp
   for (const ServiceEstimates& s : context.estimates.services) {
     if (!s.parent_service_index) context.top_level_services.push_back(&s);
   }
-  sort_stably(context.top_level_services, std::greater<>(),
-              [](const auto* s) { return s->unavailability.value; });
+  std::ranges::stable_sort(context.top_level_services, std::greater<>(),
+                           [](const auto* s) { return s->unavailability.value; });
   return context;
 }
 

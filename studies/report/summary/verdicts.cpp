@@ -3,7 +3,6 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/rule_output.hpp"
@@ -97,7 +96,7 @@ SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceE
                                   : line.tone == SummaryTone::bad ? 0
                                                                   : 1;
   }
-  sort_stably(lines, std::greater<>(), &SummaryLine::tone);
+  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
   return lines;
 }
 

@@ -104,6 +104,11 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const LoadRe
                         "save it as CSV");
     return;
   }
+  if (const auto byte = find_foreign_encoding(text)) {
+    of_table_.add_error(*byte, "the table is not UTF-8",
+                        "save the table as UTF-8; in Excel, as \"CSV UTF-8\"");
+    return;
+  }
   const YamlValue* const names = settings_.find("columns");
   const CsvTable csv(text,
                      names_in(names).size() > 1 ? CommaRole::separator : CommaRole::decimal_mark);

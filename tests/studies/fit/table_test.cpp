@@ -223,9 +223,7 @@ TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
         "host,age_days,right_censored\na,10,\nb,20,x\n",
         "host,age_days,defekt\na,10,ja\nb,20,nein\n",
         "host,age_days,Zustand\na,10,ausgefallen\nb,20,l\xC3\xA4uft\n",
-        "host,age_days,Zustand\na,10,gest\xF6rt\nb,20,l\xE4uft\n",  // Latin-1
         "host,age_days,상태\na,10,고장\nb,20,가동 중\n", "서버,사용일수,고장여부\na,10,O\nb,20,X\n",
-        "host,age_days,\xBB\xF3\xC5\xC2\na,10,\xB0\xED\xC0\xE5\nb,20,\xB0\xA1\xB5\xBF\n",  // CP949
         "host,age_days\na,10\nb,20+\n", "host,age_days,note\na,10,broken\nb,20,in use\n",
         "host,age_days,removed\na,10,2024-01-01\nb,20,\n"}) {
     EXPECT_EQ(format_lifetimes_in_days(text), "10! 20") << text;
@@ -233,6 +231,16 @@ TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
   EXPECT_TRUE(
       has_text(diagnostics_for("host,age_days,status,failed\na,10,failed,1\nb,20,running,0\n"),
                "'failed' looks like a second status column and is not used"));
+}
+
+TEST(LifetimeTable, AsksForUtf8InPlaceOfOtherEncodings) {
+  for (const std::string& text :
+       {std::string("host,age_days,Zustand\na,10,gest\xF6rt\n"),       // Latin-1
+        std::string("host,age_days,status\na,10,\xB0\xED\xC0\xE5\n"),  // code page 949
+        std::string("1\n2\0\n\0003\0", 8)}) {
+    EXPECT_TRUE(has_text(diagnostics_for(text), "fleet.csv:2:")) << text;
+    EXPECT_TRUE(has_text(diagnostics_for(text), "save the table as UTF-8")) << text;
+  }
 }
 
 TEST(LifetimeTable, RecognisesTimeUnitsInSeveralLanguages) {

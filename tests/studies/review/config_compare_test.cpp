@@ -29,7 +29,7 @@ TEST_F(ConfigCompare, FailsForFewerReplicasAndNamesTheChange) {
   EXPECT_TRUE(has_text(markdown.stderr_text, "--check: " + change));
   EXPECT_TRUE(has_text(shell(kCompareShopWith + "branch").stdout_text, "`replicas` 2 → 1\n"));
   const Json json = Json::parse(shell(kCompareShopWith + "- --json <branch/shop.yaml").stdout_text);
-  EXPECT_EQ(json.at("designs").elements().at(1).at("changes").dump(),
+  EXPECT_EQ(json.at("designs").at(1).at("changes").dump(),
             R"([{"kind":"changed","object":"Deployment cart","key":"replicas","before":"2",)"
             R"("after":"1","simulated":true}])");
 }
@@ -43,8 +43,8 @@ TEST_F(ConfigCompare, GivesOneLineForANewImageTagAndLabel) {
     EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
   }
   const Json json = Json::parse(shell(command + "--json").stdout_text);
-  EXPECT_EQ(json.at("runs").as_number(), 0);
-  EXPECT_EQ(json.at("designs").elements().at(1).at("same_topology").dump(), "true");
+  EXPECT_EQ(json.at("runs").get<double>(), 0);
+  EXPECT_EQ(json.at("designs").at(1).at("same_topology").dump(), "true");
   EXPECT_TRUE(shell(command + "--csv").stdout_text.starts_with("design,"));
 }
 
@@ -119,7 +119,7 @@ TEST_F(ConfigCompare, ComparesBeforeAndAfterOfAPlan) {
   EXPECT_TRUE(
       has_text(output_of("nines compare first.json --check"), "Nothing to compare: before"));
   const Json first = Json::parse(shell("nines compare first.json --json").stdout_text);
-  EXPECT_EQ(first.at("designs").elements().size(), 1U);
+  EXPECT_EQ(first.at("designs").size(), 1U);
 }
 
 const std::string kCheckPlan = "nines compare plan.json --check --runs 1280 --horizon 10d ";

@@ -48,7 +48,7 @@ TEST(ReviewCommand, JsonFollowsItsSchema) {
   const CommandResult review = run_nines_cli("review --json " + folder / "keepalived.conf");
   ASSERT_EQ(review.exit_code, 0) << review.stderr_text;
   const Json json = Json::parse(review.stdout_text);
-  EXPECT_EQ(json.at("changes").elements().at(0).at("verdict").as_string(), "advised");
+  EXPECT_EQ(json.at("changes").at(0).at("verdict").get<std::string>(), "advised");
   std::ofstream(folder / "review.json") << review.stdout_text;
   std::ofstream(folder / "schema.json") << run_nines_cli("schema --result review").stdout_text;
   const std::string check =
@@ -83,8 +83,8 @@ TEST(ReviewCommand, CLOCK_PrintsWhatIsKnownAtTheTimeLimit) {
                     folder / "web.yaml" + " --time-limit 1s");
   EXPECT_EQ(review.exit_code, 4) << review.stderr_text;
   const Json json = Json::parse(review.stdout_text);
-  EXPECT_EQ(json.at("stopped_by").as_string(), "time");
-  EXPECT_GT(json.at("entries").elements().at(0).at("failed_per_year_s").at("value").as_number(), 0);
+  EXPECT_EQ(json.at("stopped_by").get<std::string>(), "time");
+  EXPECT_GT(json.at("entries").at(0).at("failed_per_year_s").at("value").get<double>(), 0);
 }
 
 }  // namespace

@@ -164,7 +164,7 @@ components:
                 ('"repair.time" "servers"\n"1" 1.5 2\n"2" 1200 3\n', ""),
                 ("# repair_time servers\n1.50e+00 2.00e+00\n1.20e+03 3.00e+00\n", ""),
                 ("1.50000000e+00 2.00000000e+00\n1.20000000e+03 3.00000000e+00\n", names),
-                ("id;repair time;servers\na;1,5;2\n서울;1200;3\n".encode("cp949"), ""),
+                ("id;repair time;servers\na;1,5;2\n서울;1200;3\n".encode("utf-16"), ""),
                 (",,repair time,servers\na,0,1.5,2\na,1,1200,3\n", ""),
                 ("1.5 2\n1200 3\n", names), (CLEAN, names)]:
             designs = self.run_table(table, keys=keys)

@@ -38,8 +38,6 @@ TEST(TextFolding, IgnoresCaseSeparatorsAndEncoding) {
   // macOS stores umlauts and Hangul syllables in decomposed form (NFD).
   EXPECT_EQ(fold_text("Sto\xCC\x88rung"), fold_text("St\xC3\xB6rung"));
   EXPECT_EQ(fold_text("\xE1\x84\x89\xE1\x85\xA1\xE1\x86\xBC"), "상");
-  EXPECT_EQ(convert_to_utf8("St\xF6rung"), "St\xC3\xB6rung");
-  EXPECT_EQ(convert_to_utf8("\xBB\xF3\xC5\xC2"), "상태");
 }
 
 std::string format_samples_in_hours(const std::string& content) {

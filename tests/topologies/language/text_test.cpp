@@ -22,10 +22,9 @@ TEST(NormalizeText, HandlesEncodingsAndLineEndings) {
   EXPECT_EQ(normalize_text(clean), clean);
   EXPECT_EQ(normalize_text("\xEF\xBB\xBF" + clean), clean);
   for (const bool little_endian : {true, false}) {
-    for (const bool with_bom : {true, false}) {
-      EXPECT_EQ(normalize_text(to_utf16(clean, little_endian, with_bom)), clean)
-          << little_endian << with_bom;
-    }
+    EXPECT_EQ(normalize_text(to_utf16(clean, little_endian, true)), clean) << little_endian;
+    const std::string unmarked = to_utf16(clean, little_endian, false);
+    EXPECT_EQ(normalize_text(unmarked), unmarked);
   }
   EXPECT_EQ(normalize_text("nines: 1\rtitle: x\r"), clean);  // classic Mac OS line endings
   for (const std::string space : {"\xC2\xA0", "\xE2\x80\xAF"}) {

@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/sizing.hpp"
 #include "topologies/editing/text/alternatives.hpp"
@@ -47,7 +46,8 @@ ChangeStep step_to_add(const Topology& design, const Tier& tier, const TopologyC
 /// Returns the fewest steps after which `size` members are spread evenly over `domains`.
 ChangeSteps spread_evenly(const Topology& design, const Tier& tier, DomainNames domains,
                           std::size_t size) {
-  sort_stably(domains, std::greater<>(), [&](const auto& d) { return count_in(design, tier, d); });
+  std::ranges::stable_sort(domains, std::greater<>(),
+                           [&](const auto& d) { return count_in(design, tier, d); });
   DomainNames vacancies;
   for (std::size_t i = 0; i < size; ++i) vacancies.push_back(domains[i % domains.size()]);
   ChangeSteps leaving;
@@ -323,7 +323,7 @@ ChangeSteps ChangeGenerator::cover_domain(const Topology& design, const std::str
       return other == domain || !domains_.contains(other) ||
              contains(domains_.at(other).parents, domain);
     });
-    sort_stably(others, {}, [&](const std::string& other) {
+    std::ranges::stable_sort(others, {}, [&](const std::string& other) {
       return std::pair(find_component(design, "domain:" + other) == nullptr,
                        count_in(design, tier, other));
     });

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -62,7 +61,7 @@ std::vector<ImportDiagnostic> GroupedWarnings::to_import_diagnostics() const {
                             substitute_names(warning.hint, warning.hinted_names), true},
                            warning.file});
   }
-  sort_stably(diagnostics, {}, [](const ImportDiagnostic& diagnostic) {
+  std::ranges::stable_sort(diagnostics, {}, [](const ImportDiagnostic& diagnostic) {
     return std::pair(diagnostic.file, diagnostic.span.begin);
   });
   return diagnostics;

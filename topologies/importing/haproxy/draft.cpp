@@ -9,7 +9,6 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/common/data_stores.hpp"
 #include "topologies/importing/haproxy/backend.hpp"
 #include "topologies/importing/haproxy/machines.hpp"
@@ -198,7 +197,7 @@ class HaproxyDraftBuilder {
         if (!name.empty()) members.push_back({&server, name});
       }
     }
-    partition_stably(members, [](const ServerWithTopologyName& member) {
+    std::stable_partition(members.begin(), members.end(), [](const ServerWithTopologyName& member) {
       return !member.server->options.is_backup;
     });
     return members;

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 
 namespace nines::keepalived {
 namespace {
@@ -27,7 +26,7 @@ bool have_common_address(const std::set<std::string>& a, const std::set<std::str
 /// Sorts the instances by their id, and the hosts by their priorities in that order.
 void sort_hosts(std::vector<HostConfig>& hosts, const std::vector<SourceText>& sources) {
   for (HostConfig& host : hosts) {
-    sort_stably(host.instances, {}, [](const Instance& instance) {
+    std::ranges::stable_sort(host.instances, {}, [](const Instance& instance) {
       return std::tie(instance.router_id, instance.is_ipv6, instance.addresses);
     });
   }

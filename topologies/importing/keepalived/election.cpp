@@ -8,8 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/base/stable_sort.hpp"
-
 namespace nines::keepalived {
 namespace {
 
@@ -227,7 +225,8 @@ Election hold_election(const Deployment& deployment, const VirtualRouter& router
   Election election;
   for (const RouterMember& member : router.members)
     election.candidates.push_back(candidate_of(deployment, member));
-  sort_stably(election.candidates, {}, [](const Candidate& it) { return -it.healthy_priority; });
+  std::ranges::stable_sort(election.candidates, {},
+                           [](const Candidate& it) { return -it.healthy_priority; });
   return election;
 }
 

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/known_images.hpp"
 #include "topologies/importing/kubernetes/pod_timings.hpp"
 
@@ -107,7 +106,7 @@ class PodGroupWriter {
     GroupSettings settings = group_of_store(group.store, installation);
     WorkloadSet members = group.workloads;
     const auto role_of = [&](std::size_t w) { return model_.workload(w).store_role; };
-    sort_stably(members, {}, role_of);
+    std::ranges::stable_sort(members, {}, role_of);
     if (installation.has_arbiter) {
       settings.set("witness", names_.pods(members.back()).front());
       members.pop_back();

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "engine/base/json_error.hpp"
 #include "topologies/importing/common/text_outline.hpp"
 #include "topologies/importing/terraform/plan.hpp"
 
@@ -31,12 +30,18 @@ Json parse_json(const SourceText& source) {
   const std::size_t begin = json_offset(text);
   // That wrapper also prints lines after the output.
   const std::size_t end = text.starts_with("[command]") ? text.find("\n::debug::") : text.size();
+  const std::string_view json = text.substr(begin, end - begin);
   try {
-    return Json::parse(std::string(text.substr(begin, end - begin)));
-  } catch (const JsonError& error) {
-    if (error.cause == JsonError::Cause::too_deep) throw PlanError(error.what());
-    const auto [line, column] = source.position(static_cast<std::uint32_t>(begin + error.offset));
-    if (error.cause == JsonError::Cause::ends_early) {
+    Json document = Json::parse(json);
+    if (is_nested_too_deeply(document)) throw PlanError("the JSON is nested too deeply");
+    return document;
+  } catch (const Json::out_of_range&) {
+    throw PlanError("the JSON has a number that is too large",
+                    "import the unedited output of 'terraform show -json'");
+  } catch (const Json::parse_error& error) {  // its own message quotes the text, with any password
+    const std::size_t offset = std::clamp<std::size_t>(error.byte, 1, json.size() + 1) - 1;
+    const auto [line, column] = source.position(static_cast<std::uint32_t>(begin + offset));
+    if (offset == json.size()) {
       throw PlanError(Message("the JSON is cut off at line {}, column {}", line, column),
                       "write the file again with 'terraform show -json'");
     }

@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "engine/base/json.hpp"
+#include "topologies/importing/terraform/json.hpp"
 #include "topologies/language/yaml_value.hpp"
 
 namespace nines::terraform {

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/terraform/address.hpp"
 
 namespace nines::terraform {
@@ -71,7 +70,7 @@ PlannedChanges read_planned_changes(const Json& document) {
     changes.by_address.emplace(join_address(split_address(address)), &change);
     if (const auto old = text_of(member_of(entry, "previous_address")); !old.empty())
       changes.new_addresses.emplace(join_address(split_address(old)), address);
-    const Json::Array& actions = elements_of(member_of(change, "actions"));
+    const Json::array_t& actions = elements_of(member_of(change, "actions"));
     if (actions.size() == 1 && text_of(actions.front()) == "delete") changes.has_deletion = true;
   }
   return changes;
@@ -108,7 +107,7 @@ std::vector<Resource> planned_resources(const Json& document, const PlannedChang
     if (change == changes.by_address.end()) continue;
     resource.unknown = &member_of(*change->second, "after_unknown");
     resource.previous = &member_of(*change->second, "before");
-    const Json::Array& actions = elements_of(member_of(*change->second, "actions"));
+    const Json::array_t& actions = elements_of(member_of(*change->second, "actions"));
     if (actions.size() != 2) continue;
     resource.replacement = text_of(actions.front()) == "create" ? Replacement::create_first
                                                                 : Replacement::delete_first;
@@ -158,7 +157,7 @@ void ResourceList::read_plan(const Json& document, PlanSide side) {
 }
 
 void ResourceList::sort_and_index() {
-  sort_stably(resources_, is_address_before, &Resource::address);
+  std::ranges::stable_sort(resources_, is_address_before, &Resource::address);
   const auto duplicate = std::ranges::adjacent_find(resources_, {}, &Resource::address);
   if (duplicate != resources_.end()) {
     throw PlanError(Message("two resources have the address '{}'", duplicate->address),

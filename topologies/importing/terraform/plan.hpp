@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/json.hpp"
 #include "topologies/importing/common/import_result.hpp"
+#include "topologies/importing/terraform/json.hpp"
 #include "topologies/importing/terraform/resource.hpp"
 
 namespace nines::terraform {

@@ -12,7 +12,7 @@ namespace {
 template <class Visit>
 void walk_path(const Json& value, std::string_view path, const Visit& visit) {
   if (value.is_array()) {
-    for (const Json& element : value.elements()) walk_path(element, path, visit);
+    for (const Json& element : value) walk_path(element, path, visit);
   } else if (value.is_object() && !path.empty()) {
     const std::size_t dot = std::min(path.find('.'), path.size());
     walk_path(member_of(value, path.substr(0, dot)), path.substr(std::min(dot + 1, path.size())),
@@ -30,26 +30,27 @@ const Json& null_json() {
 }
 
 const Json& member_of(const Json& object, std::string_view name) {
-  return object.contains(name) ? object.at(name) : null_json();
+  const auto member = object.find(name);
+  return member != object.end() ? *member : null_json();
 }
 
-const Json::Array& elements_of(const Json& value) {
-  static const Json::Array none;
-  return value.is_array() ? value.elements() : none;
+const Json::array_t& elements_of(const Json& value) {
+  static const Json::array_t none;
+  return value.is_array() ? value.get_ref<const Json::array_t&>() : none;
 }
 
-const Json::Object& members_of(const Json& value) {
-  static const Json::Object none;
-  return value.is_object() ? value.members() : none;
+const Json::object_t& members_of(const Json& value) {
+  static const Json::object_t none;
+  return value.is_object() ? value.get_ref<const Json::object_t&>() : none;
 }
 
 std::string_view text_of(const Json& value) {
-  return value.is_string() ? std::string_view(value.as_string()) : std::string_view();
+  return value.is_string() ? value.get<std::string_view>() : std::string_view();
 }
 
 std::optional<bool> flag_of(const Json& value) {
   if (value.is_array() || value.is_object()) return std::nullopt;
-  const std::string text = value.is_string() ? value.as_string() : value.dump();
+  const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
   if (text != "true" && text != "false") return std::nullopt;
   return text == "true";
 }
@@ -93,9 +94,9 @@ std::optional<int> Resource::number(std::string_view path, int min, int max) con
   const std::vector<const Json*> found = values_at(*values, path);
   if (found.empty()) return std::nullopt;
   const Json& value = *found.front();
-  if (value.is_string() && value.as_string().empty()) return std::nullopt;
+  if (value.is_string() && value.get<std::string>().empty()) return std::nullopt;
   const std::optional<std::size_t> quoted = count_index(text_of(value));
-  double amount = value.is_number() ? value.as_number() : std::nan("");
+  double amount = value.is_number() ? value.get<double>() : std::nan("");
   if (quoted) amount = static_cast<double>(*quoted);
   if (amount >= min && amount <= max && amount == std::floor(amount))
     return static_cast<int>(amount);

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/json.hpp"
 #include "engine/base/message.hpp"
+#include "topologies/importing/terraform/json.hpp"
 
 namespace nines::terraform {
 
@@ -25,8 +25,8 @@ const Json& null_json();
 /// Returns the member `name` of an object, or null if there is none.
 const Json& member_of(const Json& object, std::string_view name);
 /// Returns the elements of an array, or none if `value` is not an array.
-const Json::Array& elements_of(const Json& value);
-const Json::Object& members_of(const Json& value);
+const Json::array_t& elements_of(const Json& value);
+const Json::object_t& members_of(const Json& value);
 /// Returns the text of a string, or "" if `value` is not a string.
 std::string_view text_of(const Json& value);
 /// Returns nullopt unless `value` is true or false, with or without quotes.

@@ -14,7 +14,7 @@ bool is_for_administration(const Json& rule) {
   }
   const Json& from = member_of(rule, "from_port");
   const Json& to = member_of(rule, "to_port");
-  return is_administration_port(from) && to.is_number() && to.as_number() == from.as_number();
+  return is_administration_port(from) && to.is_number() && to.get<double>() == from.get<double>();
 }
 
 bool allows_address_ranges(const Json& rule) {
@@ -30,7 +30,7 @@ void add_clients(const Links& sources, AllowedClients& clients) {
 }  // namespace
 
 bool is_administration_port(const Json& port) {
-  return port.is_number() && (port.as_number() == 22 || port.as_number() == 3389);
+  return port.is_number() && (port.get<double>() == 22 || port.get<double>() == 3389);
 }
 
 IngressRules::IngressRules(const ResourceList& resources, References& references) {
@@ -53,8 +53,8 @@ void IngressRules::read_inline_rules(const Resource& group, References& referenc
     if (is_for_administration(*rule)) continue;
     requests["ingress"].push_back(*rule);
     const Json& sources = member_of(*rule, "security_groups");
-    has_unknown_source = has_unknown_source || !sources.is_array() ||
-                         std::ranges::any_of(sources.elements(), &Json::is_null);
+    has_unknown_source =
+        has_unknown_source || !sources.is_array() || std::ranges::any_of(sources, &Json::is_null);
     clients.includes_others = clients.includes_others || allows_address_ranges(*rule);
     if (flag_of(member_of(*rule, "self")).value_or(false))
       clients.security_groups.insert(group.address);

@@ -4,7 +4,6 @@
 #include <optional>
 #include <set>
 
-#include "engine/base/json_error.hpp"
 #include "engine/base/lists.hpp"
 #include "topologies/importing/terraform/reading.hpp"
 
@@ -273,11 +272,8 @@ class ServerReader {
     // Behind a load balancer, its health check usually finds a hang anyway.
     if (containers.empty() && !service.has("load_balancer"))
       reading_.warn_if_unknown(definition, path);
-    try {
-      return !values_at(Json::parse(containers), "healthCheck").empty();
-    } catch (const JsonError&) {
-      return false;
-    }
+    const Json parsed = Json::parse(containers, nullptr, false);  // a scalar if it is invalid
+    return !is_nested_too_deeply(parsed) && !values_at(parsed, "healthCheck").empty();
   }
 
   void place_on_ecs_capacity(const Resource& service, ServerSet& set) {

@@ -28,7 +28,7 @@ bool is_zone_name(std::string_view text) {
 std::string_view provider_region(const Json& document) {
   const auto found = values_at(document, "configuration.provider_config.aws.expressions.region");
   if (found.empty()) return {};
-  const Json::Array& references = elements_of(member_of(*found.front(), "references"));
+  const Json::array_t& references = elements_of(member_of(*found.front(), "references"));
   if (references.size() != 1 || !text_of(references.front()).starts_with("var."))
     return region_prefix(text_of(member_of(*found.front(), "constant_value")));
   const Json& variable =

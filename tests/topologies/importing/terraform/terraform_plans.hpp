@@ -28,7 +28,7 @@ class TestPlan {
   /// Sets values of a resource, and keeps the others.
   TestPlan& set(const std::string& address, const std::string& values) {
     const Json changed = Json::parse(values);
-    for (const auto& [key, value] : changed.members()) resources_.at(address).values[key] = value;
+    for (const auto& [key, value] : changed.items()) resources_.at(address).values[key] = value;
     return *this;
   }
   TestPlan& remove(const std::string& address) {
@@ -89,7 +89,7 @@ class TestPlan {
     Json& member = object[path.substr(0, dot)];
     if (dot == std::string::npos) return member;
     if (member.is_null()) member.push_back(Json::object());
-    return at_path(member.elements().front(), path.substr(dot + 1));
+    return at_path(member.front(), path.substr(dot + 1));
   }
   static std::string module_of(const std::string& address) {
     return address.starts_with("module.") ? address.substr(0, address.find('.', 7)) : "";

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/known_images.hpp"
 #include "topologies/importing/kubernetes/manifests/stores.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -185,7 +184,7 @@ class EntryFinder {
     // Workloads that call each other in a circle come last, those with the most calls first.
     std::vector<std::size_t> order(calls.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    sort_stably(order, std::greater{}, [&](std::size_t i) {
+    std::ranges::stable_sort(order, std::greater{}, [&](std::size_t i) {
       return std::tuple{!is_called[i], takes_requests(i), calls[i].calls.size()};
     });
     const bool has_server = std::ranges::any_of(order, [&](std::size_t i) {

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/documents.hpp"
 #include "topologies/importing/kubernetes/manifests/operators.hpp"
 
@@ -170,7 +169,7 @@ void Objects::add_objects_of_operators() {
     return true;
   });
   append(objects_, added);
-  sort_stably(objects_, {}, identity_of);
+  std::ranges::stable_sort(objects_, {}, identity_of);
 }
 
 void Objects::add(const Field& root, const std::string& list_kind,
@@ -252,7 +251,7 @@ void Objects::fill_in_namespaces() {
 }
 
 void Objects::drop_duplicates() {
-  sort_stably(objects_, {}, identity_of);
+  std::ranges::stable_sort(objects_, {}, identity_of);
   std::vector<Object> kept;
   for (Object& object : objects_) {
     if (kept.empty() || identity_of(kept.back()) != identity_of(object)) {
