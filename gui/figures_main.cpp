@@ -55,9 +55,9 @@ Json chart_to_json(const Chart& chart, const std::string& design_label) {
 
 /// Builds one design's `CampaignResult`. Merges its stored blocks of runs again to chart
 /// convergence.
-CampaignResult rebuild_run_result(const EstimatedDesign& design,
-                                  const DesignResultAccumulator& merged, const Store& store) {
-  const CompiledDesign& compiled = merged.compiled_design();
+CampaignResult rebuild_run_result(const EstimatedDesign& design, const DesignDriver& merged,
+                                  const Store& store) {
+  const CompiledDesign& compiled = merged.design();
   CampaignResult result;
   result.topology_name = compiled.topology->name;
   result.campaign = compiled.campaign;
@@ -66,20 +66,15 @@ CampaignResult rebuild_run_result(const EstimatedDesign& design,
   for (const CompiledGroup& group : compiled.system->groups)
     result.group_names.push_back(group.name);
   result.convergence.resize(design.estimates.services.size());
-  DesignResultAccumulator replayed(merged.compiled_design_ptr(), merged.summary().runs);
-  replayed.request_blocks_up_to(merged.merged_block_count());
   Campaign campaign = compiled.campaign;
   campaign.precision_measure = "unavailability";
+  RunsSummary partial_summary;
   std::uint64_t next_check_blocks = 1;
-  store.for_each_block(static_cast<std::uint32_t>(design.index), [&](const SerializedBlockResult&
-                                                                         block) {
-    if (block.runs == 0) return;
-    replayed.add_block(block);
-    if (replayed.merged_block_count() < next_check_blocks &&
-        replayed.merged_block_count() != merged.merged_block_count())
-      return;
+  store.for_each_block(static_cast<std::uint32_t>(design.index), [&](const BlockResult& block) {
+    if (block.runs == 0 || partial_summary.runs == design.runs) return;
+    partial_summary.merge(deserialize_summary(block.serialized_summary));
+    if (block.block_index + 1 < next_check_blocks && partial_summary.runs != design.runs) return;
     next_check_blocks = next_precision_check_block(next_check_blocks);
-    const RunsSummary& partial_summary = replayed.summary();
     const double span_s =
         partial_summary.total_simulated_s / static_cast<double>(partial_summary.runs);
     for (std::size_t s = 0; s < partial_summary.services.size(); ++s) {
@@ -136,9 +131,9 @@ Json render_study_charts(const std::string& path) {
   DesignCache designs(loaded);
   Json design_charts = Json::array();
   const StudyEstimates estimates = estimate_study(
-      designs, store, [&](const EstimatedDesign& design, const DesignResultAccumulator& merged) {
+      designs, store, [&](const EstimatedDesign& design, const DesignDriver& merged) {
         if (design.index >= kMaxDesignsWithOwnCharts || design.runs == 0) return;
-        append_first_service_charts(*merged.compiled_design().topology,
+        append_first_service_charts(*merged.design().topology,
                                     rebuild_run_result(design, merged, store),
                                     study.design_label(design.index), design_charts);
       });

@@ -42,7 +42,7 @@ const std::string& Simulation::warnings() const { return loaded_->warnings; }
 Results Simulation::run(const Options& options) const {
   const LazilyCompiledTopology& topology = *loaded_->topology;
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = options.runs == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
+  campaign.effort = options.runs == 0 ? Effort::standard : Effort::fixed_runs;
   campaign.checks_assumptions = true;
   if (options.runs != 0) campaign.runs = options.runs;
   if (options.steady_state) use_steady_state(campaign);

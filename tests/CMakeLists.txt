@@ -224,10 +224,11 @@ script_test(storage studies/estimate/storage_test.py $<TARGET_FILE:nines>)
 script_test(downtime.even_load studies/estimate/even_load_test.py $<TARGET_FILE:nines> 200)
 script_test(downtime.lifetime studies/estimate/lifetime_test.py $<TARGET_FILE:nines> 100)
 script_test(downtime.causes studies/estimate/cause_minutes_test.py $<TARGET_FILE:nines> 100)
-add_label(slow downtime.even_load downtime.lifetime downtime.causes)
+script_test(one_driver studies/run/same_figures_test.py $<TARGET_FILE:nines>)
+add_label(slow one_driver downtime.even_load downtime.lifetime downtime.causes)
 add_label(slow check.Examples search.Plan search.Outputs search.Steps search.Optimum)
 # MPI is optional, so also compile the code that a build without it uses.
-add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
+add_library(nines_without_mpi OBJECT ../studies/study/mpi_session.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
 nines_test(verdict_tests LABEL reference TESTS studies/report studies/assessment

@@ -423,9 +423,8 @@ void ComparePage::start_comparison() {
   Campaign campaign = default_campaign(*designs_.front().topology);
   for (const DesignEntry& entry : designs_) cover_period_of(*entry.topology, campaign);
   campaign.checks_assumptions = true;
-  if (run_count_box_->value() == run_count_box_->minimum())
-    campaign.sampling = Sampling::with_rare_events;
-  if (campaign.sampling == Sampling::fixed_run_count)
+  if (run_count_box_->value() == run_count_box_->minimum()) campaign.effort = Effort::standard;
+  if (campaign.effort == Effort::fixed_runs)
     campaign.runs = static_cast<std::uint64_t>(run_count_box_->value());
   campaign.threads = std::max(1U, usable_cores() - 1);
   comparison_task_.start([this, designs = designs_, campaign](const std::atomic<bool>& cancelled) {

@@ -233,9 +233,10 @@ BackgroundTask::Completion PlanPage::search(
   };
   std::shared_ptr<const LoadedStudy> study;
   try {
-    study = std::make_shared<const LoadedStudy>(load({.interrupted = stop_requested.get(),
-                                                      .progress = show_count,
-                                                      .on_candidate = show_candidate}));
+    study =
+        std::make_shared<const LoadedStudy>(load({.workers = {.interrupted = stop_requested.get()},
+                                                  .progress = show_count,
+                                                  .on_candidate = show_candidate}));
   } catch (const DesignOptionError& error) {
     return [this, error] {
       show_form();
@@ -244,7 +245,7 @@ BackgroundTask::Completion PlanPage::search(
   }
   const auto make_result_update = [&](const PurchaseAnalysis& analysis) {
     return [this, study, result = std::make_shared<const PurchaseAnalysis>(analysis)] {
-      if (!purchase_analysis_) show_progress(PurchaseAnalysisOptions::Stage::comparison, 0.0);
+      if (!purchase_analysis_) show_progress(PurchaseAnalysisOptions::Stage::yearly_forecast, 0.0);
       study_ = study;
       purchase_analysis_ = result;
       update_view();
@@ -253,7 +254,7 @@ BackgroundTask::Completion PlanPage::search(
   QElapsedTimer stopwatch;
   stopwatch.start();
   return make_result_update(analyse_purchase(
-      *study, {.interrupted = stop_requested.get(),
+      *study, {.workers = {.interrupted = stop_requested.get()},
                .progress =
                    [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
                      if (stopwatch.elapsed() < 100) return;
@@ -265,10 +266,9 @@ BackgroundTask::Completion PlanPage::search(
 }
 
 void PlanPage::show_progress(PurchaseAnalysisOptions::Stage stage, double fraction_done) {
-  const QStringList stage_texts{tr("Step 1 of 4, finding the cheapest design: %1"),
-                                tr("Step 2 of 4, comparing it with close alternatives: %1"),
-                                tr("Step 3 of 4, simulating year by year: %1"),
-                                tr("Step 4 of 4, sensitivity analysis: %1")};
+  const QStringList stage_texts{tr("Step 1 of 3, finding the cheapest design: %1"),
+                                tr("Step 2 of 3, simulating year by year: %1"),
+                                tr("Step 3 of 3, sensitivity analysis: %1")};
   progress_text_ = stage_texts[static_cast<int>(stage)].arg(format_whole_percent(fraction_done));
   purchase_analysis_ ? update_toolbar() : update_view();
 }

@@ -189,8 +189,8 @@ void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
   start_campaign(controls_->trim_options(), [&](const Topology& topology) {
     Campaign campaign = controls_->make_campaign(topology);
     campaign.runs = std::max(campaign.runs, min_runs);
-    if (min_runs > 0 && campaign.sampling == Sampling::as_needed)
-      campaign.sampling = Sampling::with_rare_events;  // do not stop at the usual precision
+    if (min_runs > 0 && campaign.effort == Effort::standard)
+      campaign.effort = Effort::thorough;  // do not stop at the usual precision
     return campaign;
   });
 }

@@ -114,8 +114,7 @@ Campaign RunControls::default_campaign_of_window(const Topology& topology) {
 
 Campaign RunControls::make_campaign(const Topology& topology) const {
   Campaign campaign = default_campaign_of_window(topology);
-  campaign.sampling =
-      run_count_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
+  campaign.effort = run_count_box_->value() == 0 ? Effort::standard : Effort::fixed_runs;
   if (run_count_box_->value() != 0)
     campaign.runs = static_cast<std::uint64_t>(run_count_box_->value());
   campaign.seed = static_cast<std::uint64_t>(seed_box_->value());

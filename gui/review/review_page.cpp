@@ -143,9 +143,9 @@ void ReviewPage::start_review() {
   discard_review();
   review_control_ = std::make_shared<ReviewControl>();
   progress_bar_->setValue(0);
-  const ReviewOptions options{.threads = std::max(1U, usable_cores() - 1),
-                              .effort = review_effort,
-                              .interrupted = &review_control_->stop_requested};
+  const ReviewOptions options{
+      .effort = review_effort,
+      .workers = {std::max(1U, usable_cores() - 1), &review_control_->stop_requested}};
   review_task_.start(
       [this, options, files = files_, control = review_control_](const std::atomic<bool>&) {
         const auto review = std::make_shared<const Review>(review_configuration(

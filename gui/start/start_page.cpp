@@ -259,7 +259,7 @@ void StartPage::simulate_examples() {
     for (const std::string& name : names) {
       const LoadResult loaded = load_topology_file(library_topology_path(name));
       Campaign campaign = default_campaign(*loaded.topology);
-      campaign.sampling = Sampling::as_needed;
+      campaign.effort = Effort::standard;
       campaign.interrupted = &cancelled;
       const Estimates estimates = nines::simulate(*loaded.topology, campaign).estimates;
       if (cancelled) return BackgroundTask::Completion();

@@ -7,7 +7,7 @@
 
 #include "engine/base/text.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/study_scheduler.hpp"
 #include "topologies/language/reader.hpp"
 
@@ -99,7 +99,7 @@ void StudyJob::resume() {
       // Reading holds up the simulation, so it gets at most a tenth of the time.
       next_update_ms = now_ms + std::max<qint64>(500, 10 * (clock.elapsed() - now_ms));
     });
-    run_on_threads(scheduler, designs, 0, *stop);
+    run_scheduler(scheduler, {0, &*stop});
     return deliver(read_stored_results(store, cancelled));
   });
 }

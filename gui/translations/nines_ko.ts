@@ -3446,20 +3446,16 @@
         <translation>실행 중…</translation>
     </message>
     <message>
-        <source>Step 1 of 4, finding the cheapest design: %1</source>
-        <translation>1/4단계, 최저 비용 구성 찾는 중: %1</translation>
+        <source>Step 1 of 3, finding the cheapest design: %1</source>
+        <translation>1/3단계, 최저 비용 구성 찾는 중: %1</translation>
     </message>
     <message>
-        <source>Step 2 of 4, comparing it with close alternatives: %1</source>
-        <translation>2/4단계, 가까운 안과 비교하는 중: %1</translation>
+        <source>Step 2 of 3, simulating year by year: %1</source>
+        <translation>2/3단계, 연도별 결과 계산 중: %1</translation>
     </message>
     <message>
-        <source>Step 3 of 4, simulating year by year: %1</source>
-        <translation>3/4단계, 연도별 결과 계산 중: %1</translation>
-    </message>
-    <message>
-        <source>Step 4 of 4, sensitivity analysis: %1</source>
-        <translation>4/4단계, 민감도 분석 중: %1</translation>
+        <source>Step 3 of 3, sensitivity analysis: %1</source>
+        <translation>3/3단계, 민감도 분석 중: %1</translation>
     </message>
     <message>
         <source>Open a study…</source>

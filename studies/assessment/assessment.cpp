@@ -49,12 +49,13 @@ void add_rare_cause_warnings(const SimulatedDesign& design, Assessment& assessme
   const auto& [topology, system, campaign, outcome, check, typical, single_events] = design;
   if (check && check->rare_event_summary)
     return warn_of_undersampled_causes(system, campaign, *check, assessment);
-  if (outcome.are_rare_causes_too_costly) return mark_rare_causes_as_not_estimated(assessment);
+  if (outcome.rare_event_sampling == RareEventSampling::too_costly)
+    return mark_rare_causes_as_not_estimated(assessment);
   const bool was_tried = check && check->stop_reason != StopReason::interrupt;
-  if (was_tried && !check->branch_plan)
+  if (was_tried && check->rare_event_sampling == RareEventSampling::too_costly)
     return warn_of_unchecked_causes(design, SamplingWarning::Reason::not_checked, assessment);
   const bool has_nothing_to_force = was_tried && can_sample_rare_events(system, campaign);
-  if (has_nothing_to_force || samples_rare_events(campaign.sampling) ||
+  if (has_nothing_to_force || samples_rare_events(campaign.effort) ||
       campaign.measure_options.until_first_outage)
     return;
   warn_of_unchecked_causes(design, SamplingWarning::Reason::check_skipped, assessment);

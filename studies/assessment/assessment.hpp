@@ -42,7 +42,7 @@ struct SimulatedDesign {
   const System& system;
   const Campaign& campaign;
   const CampaignOutcome& outcome;
-  /// The result of `check_for_rare_causes`. It adds warnings, and changes no estimate.
+  /// See `DesignDriver::request_rare_cause_check`. It adds warnings, and changes no estimate.
   std::optional<CampaignOutcome> rare_cause_check = {};
   std::optional<TypicalRunSums> typical_runs = {};
   const SingleEvents* single_events = nullptr;  ///< null: there is no table of incidents

@@ -21,7 +21,7 @@ bool is_growth_precise(const std::vector<TypicalServiceFigures>& services,
                        const PairedEstimates& pair);
 
 /// Sets the figures and verdicts with all typical values, from `runs` pairs. Every assumption is
-/// taken to have a part in any growth; `check_assumptions` finds those that do.
+/// taken to have a part in any growth; assumption_check.hpp finds those that do.
 void add_typical_values(const Topology& topology, const PairedEstimates& pair, std::uint64_t runs,
                         Assessment& assessment);
 

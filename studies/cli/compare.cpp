@@ -8,8 +8,8 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/cli/ranks.hpp"
 #include "studies/estimate/period.hpp"
-#include "studies/estimate/work_budgets.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/study/pull_request.hpp"
@@ -27,6 +27,8 @@ struct CompareOptions {
   bool monte_carlo_only = false;
   bool steady_state = false;
   std::string horizon;
+  std::string precision;
+  std::string store_path;
   std::string seed = "1";
   std::string confidence = "95%";
   unsigned threads = 0;
@@ -62,22 +64,22 @@ void warn_of_missing_services(const LoadedDesigns& inputs) {
   }
 }
 
-Campaign make_campaign(const CompareOptions& options, const LoadedDesigns& inputs) {
+Campaign make_campaign(const CompareOptions& options, const LoadedDesigns& inputs,
+                       const Workers& workers) {
   Campaign campaign = default_campaign(*inputs.topologies.front());
   for (const auto& topology : inputs.topologies) cover_period_of(*topology, campaign);
   if (options.steady_state) use_steady_state(campaign);
   campaign.measure_options = {};  // each design has its own objectives
   campaign.checks_assumptions = true;
-  if (options.runs != 0) campaign.runs = options.runs;
-  if (options.runs == 0 && !options.monte_carlo_only)
-    campaign.sampling = Sampling::with_rare_events;
+  campaign.precision = parse_precision_option(options.precision);
+  choose_effort(campaign, options.runs != 0 ? std::optional(options.runs) : std::nullopt,
+                options.monte_carlo_only ? RareEvents::off : RareEvents::sampled);
   campaign.seed = parse_seed_option(options.seed);
-  campaign.threads = options.threads;
+  campaign.threads = workers.threads;
+  campaign.block_source = workers.source;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
   campaign.interrupted = &interrupt_flag();
-  if (!options.horizon.empty()) {
-    campaign.horizon_s = parse_duration_option("--horizon", options.horizon);
-  }
+  campaign.horizon_s = parse_horizon_option(options.horizon).value_or(campaign.horizon_s);
   return campaign;
 }
 
@@ -93,21 +95,16 @@ std::optional<double> parse_regression_tolerance(const CompareOptions& options) 
                   options.regression_tolerance));
 }
 
-/// An imported system may be very large, so a CPU budget limits its default number of runs.
 Comparison simulate_designs(const CompareOptions& options, std::vector<DesignToCompare> designs,
-                            bool has_import, Campaign& campaign) {
+                            const Campaign& campaign) {
   for (DesignToCompare& design : designs) design.judges_own_objectives = true;
-  const std::uint32_t runs_per_replication =
-      has_import && options.runs == 0
-          ? fit_comparison_to_cpu_budget(designs, kImportComparisonCpuBudget_s, campaign)
-          : kRunsPerBlock;
   StatusLine status(options.output, "simulating");
   const auto show_progress = [&](double fraction_done) {
     disable_forced_exit();
     status.show(fmt::format("{} topologies", designs.size()), fraction_done);
   };
   Comparison comparison =
-      compare_designs(designs, campaign, show_progress, runs_per_replication,
+      compare_designs(designs, campaign, show_progress,
                       options.runs == 0 ? parse_regression_tolerance(options) : std::nullopt);
   status.clear();
   return comparison;
@@ -201,8 +198,8 @@ void warn_of_unused_names(const std::vector<std::string>& unused) {
 }
 
 /// Finds the services that are no worse than in the first design once that has the same volumes.
-void find_costs_of_new_volumes(const CompareOptions& options, double tolerance, Campaign campaign,
-                               LoadedDesigns& inputs, std::size_t i) {
+void find_costs_of_new_volumes(const CompareOptions& options, double tolerance,
+                               const Campaign& campaign, LoadedDesigns& inputs, std::size_t i) {
   const auto& fair = inputs.fair_baselines[i];
   if (fair->input_hash == inputs.topologies[0]->input_hash) return;
   std::vector<std::string>& names = inputs.origins[i].costs_of_new_volumes;
@@ -212,7 +209,7 @@ void find_costs_of_new_volumes(const CompareOptions& options, double tolerance, 
   }
   if (fair->input_hash != inputs.topologies[i]->input_hash) {
     const Comparison comparison = simulate_designs(
-        options, {{"", &fair->system(), fair.get(), true}, inputs.designs[i]}, true, campaign);
+        options, {{"", &fair->system(), fair.get(), true}, inputs.designs[i]}, campaign);
     for (const DesignDifference& d : comparison.designs[1].differences) {
       if (judge_regression(d, tolerance) != RegressionVerdict::within_margin)
         std::erase(names, regression_name(d));
@@ -259,14 +256,15 @@ int check_comparison(const report::CheckOutcome& outcome, const LoadedDesigns& i
   return kCheckFailed;
 }
 
-int execute_compare(const CompareOptions& options) {
+int execute_compare(const CompareOptions& options, Workers workers) {
   const std::optional<double> tolerance = parse_regression_tolerance(options);
   LoadedDesigns inputs = load_designs(options.input);
   if (inputs.designs.size() < 2 && !inputs.is_first_plan)
     return report_too_few_valid_designs(options, inputs);
   if (!check_prices_share_currency(inputs)) return kBadInput;
   warn_of_missing_services(inputs);
-  Campaign campaign = make_campaign(options, inputs);
+  const auto store = use_block_store(options.store_path, workers);
+  const Campaign campaign = make_campaign(options, inputs, workers);
   std::vector<std::string> unused_names = settle_findings(options, inputs);
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
     warn_of_unused_names(unused_names);
@@ -278,12 +276,13 @@ int execute_compare(const CompareOptions& options) {
   }
   for (std::size_t i = 1; tolerance && i < inputs.designs.size(); ++i)
     find_costs_of_new_volumes(options, *tolerance, campaign, inputs, i);
-  const Comparison comparison =
-      simulate_designs(options, inputs.designs, inputs.has_import, campaign);
-  if (comparison.designs.front().outcome.summary.runs == 0) {
+  const Comparison comparison = simulate_designs(options, inputs.designs, campaign);
+  print_resume_hint(options.store_path);
+  if (std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
+        return design.outcome.summary.runs == 0;
+      })) {
     report::print_stderr(
-        "Nothing to compare: stopped before every topology had completed {} runs.\n",
-        kRunsPerBlock);
+        "Nothing to compare: stopped before every topology had completed a run.\n");
     return interrupted_exit_code();
   }
   report::print_stdout(format_comparison(options, inputs, comparison, campaign));
@@ -320,10 +319,11 @@ void add_compare_command(Command& program) {
   add_import_options(command, options->input.import);
   command
       .add_option("--runs", options->runs,
-                  "Number of runs per topology, in blocks of 64. Default: up to 10,000, then "
-                  "rare-event sampling if needed; fewer for a large imported system")
+                  "Number of runs per topology, in blocks of 64. Default: as for `nines run`")
       .in_range(std::uint64_t{1280}, std::uint64_t{0xC0000000});
+  add_precision_option(command, options->precision);
   add_horizon_option(command, options->horizon);
+  add_store_option(command, options->store_path);
   add_steady_state_flag(command, options->steady_state);
   command.add_option("--seed", options->seed, "Random seed. Default: 1");
   add_threads_option(command, options->threads);
@@ -349,7 +349,11 @@ void add_compare_command(Command& program) {
                   "downtime:shop. Repeatable")
       .one_value_per_occurrence();
   add_time_limit_option(command);
-  command.set_action([options] { return execute_compare(*options); });
+  command.set_action([options] {
+    return run_with_workers(options->threads, [&](const Workers& workers) {
+      return execute_compare(*options, workers);
+    });
+  });
 }
 
 }  // namespace nines::cli

@@ -102,6 +102,10 @@ void install_signal_handlers() {
   if (std::signal(SIGHUP, on_signal) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
 }
 
+void request_interruption() {
+  if (!g_interrupted) request_stop(kTerminated);
+}
+
 void cancel_pending_forced_exit() {
   if (g_interrupted) set_alarm(0.0);  // 0 disarms the timer
 }

@@ -20,6 +20,8 @@ enum class PartialResult : unsigned char { none, written };
 /// with failures. Callers such as the Python package match the whole line.
 void print_stop_notice(PartialResult result);
 void install_signal_handlers();
+/// Stops the command as SIGTERM does, unless it has been stopped.
+void request_interruption();
 /// Cancels the forced exit if an interruption has already scheduled it, so that partial results can
 /// be written. A second signal still ends the process.
 void cancel_pending_forced_exit();

@@ -172,6 +172,24 @@ void add_steady_state_flag(Command& command, bool& steady_state) {
                    "Start each run in the steady state instead of with all components new");
 }
 
+std::optional<double> parse_horizon_option(const std::string& text) {
+  return text.empty() ? std::nullopt : std::optional(parse_duration_option("--horizon", text));
+}
+
+std::optional<double> parse_precision_option(const std::string& text) {
+  return text.empty() ? std::nullopt : std::optional(parse_fraction_option("--precision", text));
+}
+
+void add_precision_option(Command& command, std::string& precision) {
+  command.add_option(
+      "--precision", precision,
+      "Stop when the confidence interval is within this share of the estimate, such as 5%");
+}
+
+void add_store_option(Command& command, std::string& path) {
+  command.add_option("--store", path, "Save runs to this file, and resume from it if it exists");
+}
+
 void add_horizon_option(Command& command, std::string& horizon) {
   command.add_option("--horizon", horizon,
                      "Simulated time per run. Default: 1y, or costs.lifetime if the years differ");

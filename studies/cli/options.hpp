@@ -1,6 +1,7 @@
 // Shared by all commands: exit codes, common options and option parsing.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,9 @@ std::string command_line_text();
 double parse_duration_option(const std::string& name, const std::string& text);
 std::uint64_t parse_seed_option(const std::string& text);
 double parse_fraction_option(const std::string& name, const std::string& text);
+/// These return nullopt if the option was not given.
+std::optional<double> parse_horizon_option(const std::string& text);
+std::optional<double> parse_precision_option(const std::string& text);
 
 /// Throws `UsageError` if two of these options, each given with its path, name the same file.
 void check_outputs_differ(const std::vector<std::pair<const char*, std::string>>& path_by_option);
@@ -79,11 +83,12 @@ void add_compare_command(Command& program);
 void add_review_command(Command& program);
 void add_sources_command(Command& program);
 
-/// Adds `--no-rare-events`, which turns off rare-event sampling.
 /// Adds `--strict`, after `--check`. `condition` says what else then fails the check.
 void add_strict_flag(Command& command, bool& is_strict, const std::string& condition);
 void add_steady_state_flag(Command& command, bool& steady_state);
 void add_horizon_option(Command& command, std::string& horizon);
+void add_precision_option(Command& command, std::string& precision);
+void add_store_option(Command& command, std::string& path);
 void add_no_rare_events_flag(Command& command, bool& monte_carlo_only);
 
 }  // namespace nines::cli

@@ -19,11 +19,11 @@
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/plan_output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/search/architectures.hpp"
 #include "studies/search/search.hpp"
 #include "studies/search/size_ladder.hpp"
 #include "studies/study/resume.hpp"
-#include "studies/study/runner.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/changes/side_effects.hpp"
 #include "topologies/editing/text/alternatives.hpp"
@@ -35,6 +35,8 @@ namespace {
 struct PlanCommandOptions {
   std::vector<std::string> inputs;  ///< a study, or topologies
   std::string seed;
+  std::string horizon;
+  std::string precision;
   std::string report_path;
   std::string language = "en";
   std::string store_path;
@@ -73,14 +75,13 @@ PlanFiles checked_plan_files(const PlanCommandOptions& options,
 }
 
 void add_follow_up_analyses(const PlanCommandOptions& options, const LoadedStudy& loaded,
-                            PurchaseAnalysis& purchase) {
-  static constexpr std::array kStageLabels{"planning", "comparing designs", "forecasting each year",
+                            const Workers& workers, PurchaseAnalysis& purchase) {
+  static constexpr std::array kStageLabels{"planning", "forecasting each year",
                                            "analysing sensitivity"};
   StatusLine status(options.output);
   disable_forced_exit();
   run_follow_up_analyses(purchase, loaded,
-                         {options.threads, &interrupt_flag(),
-                          [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
+                         {workers, [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
                             status.show(kStageLabels.at(static_cast<std::size_t>(stage)),
                                         fraction_done);
                           }});
@@ -94,9 +95,7 @@ void report_interruption(const PlanCommandOptions& options, const PlanResult& re
   }
   report::print_stderr("Stopped after {} runs: the result below is inconclusive.\n",
                        report::format_integer(result.total_runs));
-  if (options.store_path.empty()) return;
-  report::print_stderr("Progress is saved in {}. To resume, run the same command again.\n",
-                       options.store_path);
+  print_resume_hint(options.store_path);
 }
 
 bool names_topology(const std::string& name) {
@@ -134,11 +133,10 @@ Architecture load_architecture_printing_errors(const std::string& name) {
   return {load_input_to_change({{name}})};
 }
 
-std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& options) {
-  if (!options.store_path.empty() || is_mpi_job()) {
-    throw report::UsageError(
-        "--store and MPI need a study file; a topology is searched on one machine");
-  }
+/// Gives `workers` the block store, if there is to be one, and puts it in `store`.
+std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& options,
+                                                  Workers& workers,
+                                                  std::unique_ptr<BlockSource>& store) {
   std::vector<Architecture> architectures;
   for (const std::string& name : options.inputs) {
     const LoadedInput& input =
@@ -150,6 +148,7 @@ std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& opti
                        any_topology_of(input.loaded));
     }
   }
+  store = use_block_store(options.store_path, workers);
   StatusLine status(options.output);
   std::vector<LoadedStudy> searches;
   for (const Architecture& architecture : architectures) {
@@ -157,8 +156,8 @@ std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& opti
         search_designs(architecture.input.loaded,
                        {.seed = options.seed.empty() ? 1 : parse_seed_option(options.seed),
                         .samples_rare_events = !options.monte_carlo_only,
-                        .threads = options.threads,
-                        .interrupted = &interrupt_flag(),
+                        .horizon_s = parse_horizon_option(options.horizon),
+                        .workers = workers,
                         .progress = [&](std::size_t designs) {
                           disable_forced_exit();
                           status.show("searching: " + report::format_count(designs, "design"), {});
@@ -174,9 +173,11 @@ std::optional<LoadedStudy> search_printing_errors(const PlanCommandOptions& opti
   return rank_together(std::move(searches));
 }
 
-std::optional<LoadedStudy> load_or_search_printing_errors(const PlanCommandOptions& options) {
+std::optional<LoadedStudy> load_or_search_printing_errors(const PlanCommandOptions& options,
+                                                          Workers& workers,
+                                                          std::unique_ptr<BlockSource>& store) {
   const auto other = std::ranges::find_if_not(options.inputs, names_topology);
-  if (other == options.inputs.end()) return search_printing_errors(options);
+  if (other == options.inputs.end()) return search_printing_errors(options, workers, store);
   if (options.inputs.size() > 1) {
     throw report::UsageError(
         fmt::format("only topologies can be ranked together, and {} is none", *other));
@@ -228,11 +229,6 @@ void print_plan(const PlanCommandOptions& options, const PlanFiles& files,
                        ? report::plan_csv(loaded, result, purchase)
                        : report::plan_text(loaded, result, purchase,
                                            report::AnsiStyle(options.output), elapsed_s));
-  if (result.is_conclusive && !purchase.is_conclusive) {
-    report::print_stderr(
-        "Additional runs contradict this choice, so it is inconclusive. Run the plan again with a "
-        "higher 'confidence'.\n");
-  }
   if (!options.report_path.empty()) {
     const report::Language language =
         options.language == "ko" ? report::Language::korean : report::Language::english;
@@ -251,9 +247,11 @@ void print_plan(const PlanCommandOptions& options, const PlanFiles& files,
                        design.path);
 }
 
-int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_blocks) {
+int execute_plan(const PlanCommandOptions& options, Workers workers) {
   check_output_options(options);
-  std::optional<LoadedStudy> loaded = load_or_search_printing_errors(options);
+  const std::optional<double> precision = parse_precision_option(options.precision);
+  std::unique_ptr<BlockSource> block_store;
+  std::optional<LoadedStudy> loaded = load_or_search_printing_errors(options, workers, block_store);
   if (!loaded || !loaded->study) return kBadInput;
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
@@ -263,8 +261,11 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
     study.campaign.steady_state = true;
   }
   loaded->texts.plan_seed = study.campaign.seed;
-  // The store and MPI ranks need each design's input files, which validation adds to `loaded`.
-  if (!options.store_path.empty() || is_mpi_job()) validate_designs(*loaded);
+  loaded->texts.plan_horizon_s = parse_horizon_option(options.horizon);
+  study.plan_settings.precision = precision;
+  // The store of a study needs each design's input files, which validation adds to `loaded`.
+  const bool has_study_store = !options.store_path.empty() && !block_store;
+  if (has_study_store) validate_designs(*loaded);
   const PlanFiles files = checked_plan_files(options, loaded->texts.paths());
   StatusLine status(options.output);
   DesignCache designs(*loaded);
@@ -274,8 +275,8 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
                 {});
   });
   scheduler.assess_listed_designs();
-  if (options.store_path.empty()) {
-    run_blocks(scheduler, *loaded, designs);
+  if (!has_study_store) {
+    run_scheduler(scheduler, workers);
   } else {
     disable_forced_exit();
     Store store = open_plan_store(options.store_path, *loaded);
@@ -284,7 +285,7 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
     status.clear();
     if (archive) print_resimulated_designs_notice(*archive);
     ResumablePlanScheduler resumable(scheduler, designs, store);
-    run_blocks(resumable, *loaded, designs);
+    run_scheduler(resumable, workers);
   }
   cancel_pending_forced_exit();
   status.clear();
@@ -294,11 +295,11 @@ int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_block
   if (interrupted_exit_code() == 0) {
     disable_forced_exit();
     status.show("checking the choice", {});
-    check_choice(purchase, *loaded, {options.threads, &interrupt_flag()});
+    check_choice(purchase, *loaded, {workers});
     status.clear();
   }
   if (options.analyse_sensitivity || !options.report_path.empty())
-    add_follow_up_analyses(options, *loaded, purchase);
+    add_follow_up_analyses(options, *loaded, workers, purchase);
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());
   print_plan(options, files, *loaded, result, purchase, elapsed_s);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
@@ -340,8 +341,9 @@ void add_plan_command(Command& program) {
       "-o,--output", options->design_path,
       "Write the chosen design to this file. Default for a topology: NAME-chosen.yaml");
   command.add_option("--order", options->order_path, "Write the order list to this CSV file");
-  command.add_option("--store", options->store_path,
-                     "Save runs to this file, and resume from it if it exists");
+  add_precision_option(command, options->precision);
+  add_horizon_option(command, options->horizon);
+  add_store_option(command, options->store_path);
   add_force_flag(command, options->output);
   add_threads_option(command, options->threads);
   add_no_rare_events_flag(command, options->monte_carlo_only);
@@ -350,9 +352,8 @@ void add_plan_command(Command& program) {
   add_time_limit_option(command);
   command.set_action([options] {
     options->command_line = command_line_text();
-    return run_with_threads_or_mpi(options->threads, [&](const BlockRunner& run_blocks) {
-      return execute_plan(*options, run_blocks);
-    });
+    return run_with_workers(
+        options->threads, [&](const Workers& workers) { return execute_plan(*options, workers); });
   });
 }
 

@@ -1,18 +1,21 @@
-// Runs `nines study` or `nines plan` on threads, or on MPI ranks if started by mpirun or srun.
+// Runs a command on threads, or on MPI ranks if it was started by mpirun or srun.
 #pragma once
 
 #include <functional>
+#include <string>
 
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 
 namespace nines::cli {
 
-/// Simulates the blocks of runs that a scheduler requests. Returns false if interrupted.
-using BlockRunner = std::function<bool(RunBlockScheduler&, const LoadedStudy&, DesignCache&)>;
+/// Calls `command`, and returns its exit code. Under MPI only rank 0 calls it, and the others
+/// simulate.
+int run_with_workers(unsigned threads, const std::function<int(const Workers&)>& command);
 
-/// Calls `command` with a `BlockRunner` that it may use once, and returns its exit code. Under MPI
-/// only rank 0 calls it; the others act as workers once all ranks are found to give equal results.
-int run_with_threads_or_mpi(unsigned threads,
-                            const std::function<int(const BlockRunner&)>& command);
+/// Gives `workers` a `BlockStore` at `path` for as long as the result lives, unless `path` is
+/// empty.
+std::unique_ptr<BlockSource> use_block_store(const std::string& path, Workers& workers);
+/// Tells how to resume, if the command was stopped and has a store.
+void print_resume_hint(const std::string& store_path);
 
 }  // namespace nines::cli

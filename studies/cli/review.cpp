@@ -10,6 +10,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
+#include "studies/cli/ranks.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/review/review_output.hpp"
 #include "studies/review/topology_changes.hpp"
@@ -22,6 +23,9 @@ struct ReviewCommandOptions {
   InputOptions input;
   std::string seed = "1";
   std::string confidence = "95%";
+  std::string horizon;
+  std::string precision;
+  std::string store_path;
   std::string language = "en";
   unsigned effort = 1;
   unsigned threads = 0;
@@ -30,18 +34,20 @@ struct ReviewCommandOptions {
   report::OutputOptions output;
 };
 
-int execute_review(const ReviewCommandOptions& options) {
+int execute_review(const ReviewCommandOptions& options, const Workers& workers) {
   ReviewOptions review_options{
       .seed = parse_seed_option(options.seed),
-      .threads = options.threads,
       .confidence = parse_fraction_option("--confidence", options.confidence),
       .effort = static_cast<double>(options.effort),
       .steady_state = options.steady_state,
-      .interrupted = &interrupt_flag()};
+      .horizon_s = parse_horizon_option(options.horizon),
+      .precision = parse_precision_option(options.precision),
+      .workers = workers};
   const LoadedInput input = load_input_to_change(options.input);
   if (!without_empty_domains(input.loaded).topology) return kBadInput;
   const ImportResult imported = input.imported ? *input.imported : changes_to_review(input.loaded);
   if (input.imported) review_options.what_if = input.what_if;
+  const auto store = use_block_store(options.store_path, review_options.workers);
   StatusLine status(options.output, "simulating");
   const std::string activity = report::format_count(imported.candidate_changes.size(), "change");
   const Review review = review_configuration(imported, review_options, [&](double fraction_done) {
@@ -49,6 +55,7 @@ int execute_review(const ReviewCommandOptions& options) {
     status.show(activity, fraction_done);
   });
   status.clear();
+  print_resume_hint(options.store_path);
   if (review.entries.empty()) {
     report::print_stderr("Nothing to report: stopped before anything was measured.\n");
     return interrupted_exit_code();
@@ -88,6 +95,9 @@ void add_review_command(Command& program) {
       .add_option("--effort", options->effort,
                   "Simulate up to this many times as much, to narrow wide intervals. Default: 1")
       .in_range(1U, 1000U);
+  add_precision_option(command, options->precision);
+  add_horizon_option(command, options->horizon);
+  add_store_option(command, options->store_path);
   add_steady_state_flag(command, options->steady_state);
   add_threads_option(command, options->threads);
   command.add_flag("--json", options->output.json, "Print the result as JSON");
@@ -99,7 +109,11 @@ void add_review_command(Command& program) {
   command.add_flag("--quiet", options->output.quiet, "Do not show progress");
   add_color_option(command, options->output);
   add_time_limit_option(command);
-  command.set_action([options] { return execute_review(*options); });
+  command.set_action([options] {
+    return run_with_workers(options->threads, [&](const Workers& workers) {
+      return execute_review(*options, workers);
+    });
+  });
 }
 
 }  // namespace nines::cli

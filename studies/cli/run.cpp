@@ -111,23 +111,16 @@ void set_horizon(const RunOptions& options, const Topology& topology, Campaign& 
   campaign.horizon_s = parse_duration_option("--horizon", options.horizon);
 }
 
-void set_run_count_and_sampling(const RunOptions& options, Campaign& campaign) {
-  // Without `--runs`, a stopping rule (`--precision`, `--time-limit`) decides the number of runs.
-  campaign.runs = options.runs != 0                             ? options.runs
-                  : campaign.precision || campaign.time_limit_s ? kMaxRuns
-                                                                : campaign.runs;
-  const bool may_choose_sampling = options.runs == 0 && options.run_ending_event.empty() &&
-                                   options.chaos_experiment_name.empty() &&
-                                   options.per_run_csv_path.empty();
-  const bool is_adaptive = may_choose_sampling && !campaign.precision && !campaign.time_limit_s &&
-                           options.input_uncertainty_sample_count == 0;
-  if (may_choose_sampling && !options.monte_carlo_only) {
-    campaign.sampling = is_adaptive ? Sampling::as_needed : Sampling::with_rare_events;
-  } else if (is_adaptive) {
-    campaign.sampling = Sampling::plain_as_needed;
-  }
-  if (campaign.runs > kMaxRuns)
-    throw report::UsageError(fmt::format("--runs: the maximum is {}", kMaxRuns));
+void set_effort(const RunOptions& options, Campaign& campaign) {
+  const bool needs_plain_runs = !options.run_ending_event.empty() ||
+                                !options.chaos_experiment_name.empty() ||
+                                !options.per_run_csv_path.empty();
+  choose_effort(campaign, options.runs != 0 ? std::optional(options.runs) : std::nullopt,
+                options.monte_carlo_only ? RareEvents::off : RareEvents::sampled);
+  // Samples of the inputs share the planned runs.
+  if (options.input_uncertainty_sample_count > 0)
+    campaign.effort = samples_rare_events(campaign.effort) ? Effort::thorough : Effort::fixed_runs;
+  if (needs_plain_runs) campaign.effort = Effort::fixed_runs;
 }
 
 void check_option_combinations(const RunOptions& options, const Topology& topology,
@@ -205,7 +198,7 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   if (!options.time_limit.empty()) {
     campaign.time_limit_s = parse_duration_option("--time-limit", options.time_limit);
   }
-  set_run_count_and_sampling(options, campaign);
+  set_effort(options, campaign);
   campaign.simd_width = options.simd_width == "scalar"   ? SimdWidth::scalar
                         : options.simd_width == "avx2"   ? SimdWidth::avx2
                         : options.simd_width == "avx512" ? SimdWidth::avx512
@@ -535,9 +528,7 @@ void add_run_command(Command& program) {
   command.add_option(
       "--until", options->run_ending_event,
       "first-outage ends each run at its first outage. With --history, the date on which it ends");
-  command.add_option(
-      "--precision", options->target_precision,
-      "Stop when the confidence interval is within this share of the estimate, such as 5%");
+  add_precision_option(command, options->target_precision);
   command.add_option(
       "--measure", options->precision_metric,
       "Measure that --precision applies to, by its JSON key. Default: unavailability");

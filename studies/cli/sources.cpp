@@ -208,7 +208,7 @@ int execute_sources(const SourcesCommandOptions& options) {
   Campaign campaign = default_campaign(topology);
   campaign.measure_options = {};
   if (options.steady_state) use_steady_state(campaign);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   campaign.threads = options.threads;
   campaign.interrupted = &interrupt_flag();
   StatusLine status(options.output, "simulating");

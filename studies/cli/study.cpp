@@ -23,6 +23,7 @@
 #include "studies/study/study_identity.hpp"
 #include "studies/study/study_update.hpp"
 #include "topologies/document/library.hpp"
+#include "topologies/editing/text/document_edit.hpp"
 
 namespace nines::cli {
 namespace {
@@ -31,6 +32,9 @@ struct StudyOptions {
   std::string study_path_or_name;
   std::string store_path;
   unsigned threads = 0;
+  std::string seed;
+  std::string horizon;
+  std::string precision;
   std::string job_shard;
   std::string progress_format = "bar";
   bool monte_carlo_only = false;
@@ -164,7 +168,7 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
     } else if (change != StudyChange::none) {
       if (shard == store.shard() && is_revision_of(loaded, stored)) return true;
       reason = "; it holds the results of a different study";
-    } else if (options.monte_carlo_only && samples_rare_events(stored.study->campaign.sampling)) {
+    } else if (options.monte_carlo_only && samples_rare_events(stored.study->campaign.effort)) {
       reason = "\nit was started without --no-rare-events";
     } else if (!options.job_shard.empty() && shard != store.shard()) {
       reason = fmt::format("; it holds shard {} of {}", store.shard().number, store.shard().count);
@@ -222,17 +226,34 @@ bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) 
   return invalid_count < design_count;
 }
 
-StudyWithStore open_or_create_store(const StudyOptions& options) {
+/// Writes the options into the study's text, so that a store holds all that its results rest on.
+std::optional<LoadedStudy> load_study_with_options(const StudyOptions& options) {
   std::optional<LoadedStudy> loaded = load_study_printing_errors(options.study_path_or_name);
-  if (loaded && loaded->study && options.steady_state) {
-    loaded->texts.period = StudyPeriod::steady_state;
-    loaded = load_study(loaded->texts);
-  }
+  KeyValues settings;
+  if (!options.seed.empty())
+    settings.emplace_back("seed", std::to_string(parse_seed_option(options.seed)));
+  if (const auto horizon_s = parse_horizon_option(options.horizon))
+    settings.emplace_back("horizon", fmt::format("{}s", *horizon_s));
+  if (const auto precision = parse_precision_option(options.precision))
+    settings.emplace_back("precision", fmt::format("{}", *precision));
+  if (!loaded || (settings.empty() && !options.steady_state && !options.monte_carlo_only))
+    return loaded;
+  StudySourceTexts texts = loaded->texts;
+  EditableYamlText text(texts.study_text);
+  if (!settings.empty() && !text.set_map_entries({}, settings))
+    throw report::UsageError("the options cannot be written into this study; edit its file");
+  if (!options.precision.empty()) text.erase({"runs"});
+  texts.study_text = text.text();
+  if (options.steady_state) texts.period = StudyPeriod::steady_state;
+  texts.rare_event_sampling_disabled = options.monte_carlo_only;
+  loaded = load_study(std::move(texts));
+  if (!loaded->study) throw report::UsageError(format_study_errors(*loaded));
+  return loaded;
+}
+
+StudyWithStore open_or_create_store(const StudyOptions& options) {
+  std::optional<LoadedStudy> loaded = load_study_with_options(options);
   if (!loaded || !has_valid_design(*loaded, options.output)) return {};
-  if (options.monte_carlo_only) {
-    loaded->texts.rare_event_sampling_disabled = true;
-    loaded->study->campaign.sampling = Sampling::fixed_run_count;
-  }
   const std::string path =
       options.store_path.empty() ? loaded->study->name + ".db" : options.store_path;
   if (::access(path.c_str(), F_OK) == 0) {
@@ -273,14 +294,14 @@ int report_study_result(const StudyOptions& options, const StudyWithStore& opene
 }
 
 int execute_study(const StudyOptions& options, const std::function<StudyWithStore()>& open_study) {
-  return run_with_threads_or_mpi(options.threads, [&](const BlockRunner& run_blocks) -> int {
+  return run_with_workers(options.threads, [&](const Workers& workers) -> int {
     StudyWithStore opened = open_study();
     if (!opened.store) return kBadInput;
     DesignCache designs(opened.loaded);
     StudyProgressPrinter printer(options);
     StudyScheduler scheduler(designs, &*opened.store, opened.store->shard(),
                              [&](const StudyProgress& p) { printer.update(p); });
-    const bool is_complete = scheduler.is_done() || run_blocks(scheduler, opened.loaded, designs);
+    const bool is_complete = run_scheduler(scheduler, workers);
     printer.clear();
     return report_study_result(options, opened, designs, is_complete);
   });
@@ -354,6 +375,9 @@ void add_study_command(Command& program) {
   run.add_option(
       "--shard", options->job_shard,
       "Run only shard i of N (written i/N), for job arrays; combine the shards with `merge`");
+  run.add_option("--seed", options->seed, "Random seed; overrides the seed in the study");
+  add_precision_option(run, options->precision);
+  add_horizon_option(run, options->horizon);
   add_no_rare_events_flag(run, options->monte_carlo_only);
   add_steady_state_flag(run, options->steady_state);
   add_run_and_resume_options(run, *options);

@@ -635,6 +635,26 @@ double WarmUp::length_of_run_s(std::uint64_t seed, std::uint32_t run) const {
   return ends_on_monday ? std::ceil(total_s / kWarmUpWeek_s) * kWarmUpWeek_s : total_s;
 }
 
+void choose_effort(Campaign& campaign, std::optional<std::uint64_t> runs, RareEvents rare_events) {
+  const bool is_sampled = rare_events == RareEvents::sampled;
+  if (runs) {
+    campaign.effort = Effort::fixed_runs;
+    campaign.runs = *runs;
+  } else if (campaign.precision || campaign.time_limit_s) {
+    campaign.effort = is_sampled ? Effort::thorough : Effort::fixed_runs;
+    campaign.runs = kMaxRuns;
+  } else {
+    campaign.effort = is_sampled ? Effort::standard : Effort::plain_runs;
+  }
+}
+
+bool has_brief_rare_event_sampling(const Campaign& campaign) {
+  // From this precision up, tuning the branches in full would take longer than it saves.
+  constexpr double kCoarsePrecision = 0.05;
+  return campaign.effort == Effort::screening ||
+         (campaign.effort == Effort::sweep && campaign.precision >= kCoarsePrecision);
+}
+
 bool can_never_go_down(const System& system, std::size_t service) {
   const auto is_any = [](const CompiledFailureMode&) { return true; };
   const CompiledService& compiled = system.services[service];

@@ -20,16 +20,22 @@ namespace nines {
 /// Higher run numbers are reserved for pilot runs.
 inline constexpr std::uint64_t kMaxRuns = 0xC0000000ULL;
 
-/// Selects the number of plain Monte Carlo runs, and whether rare-event sampling follows them. If
-/// the campaign has a precision or a time limit, that decides the number of runs instead.
-enum class Sampling : unsigned char {
-  fixed_run_count,   ///< exactly `Campaign::runs` plain runs
-  plain_as_needed,   ///< plain runs until downtime reaches `kDefaultPrecision`, for seconds at most
-  with_rare_events,  ///< `Campaign::runs` plain runs, then rare-event sampling
-  as_needed,         ///< up to `Campaign::runs` plain runs, then rare-event sampling
+/// How much to simulate. If the campaign has a precision or a time limit, that decides the number
+/// of runs, up to `Campaign::runs`.
+enum class Effort : unsigned char {
+  fixed_runs,  ///< exactly `Campaign::runs` plain Monte Carlo runs
+  plain_runs,  ///< plain runs until the downtime reaches `kDefaultPrecision`, for seconds at most
+  standard,    ///< up to `Campaign::runs` plain runs, then rare-event sampling if it is affordable
+  thorough,    ///< `Campaign::runs` plain runs, then rare-event sampling, however slow it is
+  /// Like `thorough`, for one of many designs with a precision. A single design gets a minimum of
+  /// work, which sharpens its other figures; this one stops as soon as it is precise.
+  sweep,
+  screening,  ///< like `standard`, with brief sampling, for one of the many variants of a review
 };
-inline bool samples_rare_events(Sampling sampling) {
-  return sampling == Sampling::with_rare_events || sampling == Sampling::as_needed;
+inline bool samples_rare_events(Effort effort) { return effort >= Effort::standard; }
+/// True if a slow model gets fewer runs, and perhaps no rare-event sampling.
+inline bool is_limited_to_seconds(Effort effort) {
+  return effort == Effort::standard || effort == Effort::screening;
 }
 
 /// The warm-up period, which keeps the initial transient out of a steady-state estimate.
@@ -49,8 +55,10 @@ struct WarmUp {
   double mean_length_s() const { return length_s + 2.0 * cycle_s; }
 };
 
+class BlockSource;
+
 struct Campaign {
-  Sampling sampling = Sampling::fixed_run_count;
+  Effort effort = Effort::fixed_runs;
   std::uint64_t runs = 10'000;
   double horizon_s = kYear_s;
   bool judges_each_year = false;  ///< see `years_of`
@@ -68,12 +76,6 @@ struct Campaign {
   std::string precision_measure = "unavailability";
   /// Blocks of runs of rare-event sampling; 0: as many as needed.
   std::uint64_t rare_event_blocks = 0;
-  /// Tunes the branches for half as long, and tries every rare cause in fewer runs. For the many
-  /// variants of a review, and the designs of a study with a coarse precision.
-  bool has_brief_rare_event_sampling = false;
-  /// Stops as soon as `precision` is reached and every rare cause is covered. A single design
-  /// otherwise gets a minimum of work, which costs little and sharpens its other figures.
-  bool skips_minimum_work = false;
   double confidence = 0.95;
   std::optional<double> time_limit_s;
   SimdWidth simd_width = SimdWidth::automatic;
@@ -81,10 +83,20 @@ struct Campaign {
   DistributionForm distribution_form = DistributionForm::as_written;
   /// `simulate` records convergence for the first N services.
   std::size_t charted_service_count = 0;
-  /// Whether `simulate` and `compare_designs` also call `check_assumptions`.
+  /// Whether the assumptions that matter are named, and the table of incidents is complete.
   bool checks_assumptions = false;
   const std::atomic<bool>* interrupted = nullptr;
+  BlockSource* block_source = nullptr;  ///< see `Workers`
 };
+
+enum class RareEvents : unsigned char { sampled, off };
+/// Sets the effort and the runs from what a user gave: `runs`, if any, and the campaign's precision
+/// and time limit.
+void choose_effort(Campaign& campaign, std::optional<std::uint64_t> runs,
+                   RareEvents rare_events = RareEvents::sampled);
+
+/// True if the branches are tuned for half as long, and try every rare cause in fewer runs.
+bool has_brief_rare_event_sampling(const Campaign& campaign);
 
 struct BranchPlan;
 
@@ -94,17 +106,18 @@ struct WorstRuns {
   std::vector<double> totals;  ///< of exactly the runs that exceed `threshold`
 };
 
+enum class RareEventSampling : unsigned char { not_tried, begun, nothing_to_force, too_costly };
+
 struct CampaignOutcome {
   RunsSummary summary;
   std::vector<WorstRuns> worst_runs = {};         ///< by impact index; see `merge_plain_block`
   std::optional<RunsSummary> rare_event_summary;  ///< sums of rare-event sampling, if any
   std::uint64_t rare_event_blocks = 0;
-  /// The plan for rare-event sampling. nullopt: none was made; null: nothing can be forced.
-  std::optional<std::shared_ptr<const BranchPlan>> branch_plan = {};
+  RareEventSampling rare_event_sampling = RareEventSampling::not_tried;
+  std::shared_ptr<const BranchPlan> branch_plan = {};  ///< null unless this process made one
   /// If set, `estimate` raises the upper confidence limits by the worst-case downtime or loss of
   /// each rare cause that rare-event sampling has not covered.
   bool needs_rare_cause_check = false;
-  bool are_rare_causes_too_costly = false;  ///< a default run left out their sampling
   StopReason stop_reason = StopReason::run_limit;
   WarmUp warm_up;
 };
@@ -113,7 +126,6 @@ struct Progress {
   std::uint64_t runs_done = 0;
   std::uint64_t max_runs = 0;
   const RunsSummary* summary_so_far = nullptr;
-  const RunsSummary* last_block_summary = nullptr;  ///< may have `representatives`
   /// Runs of rare-event sampling so far. nullopt during plain runs; 0 if no failure can be forced.
   std::optional<std::uint64_t> rare_event_runs = {};
 };

@@ -199,7 +199,7 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
     objectives.push_back({*objective, estimate_proportion(runs - static_cast<double>(missed), runs,
                                                           campaign.confidence)});
     objectives.back().has_too_few_runs =
-        campaign.sampling == Sampling::as_needed &&
+        campaign.effort == Effort::standard &&
         summary.runs < std::min<std::uint64_t>(kRunsPerBlock, campaign.runs);
     // An SLO is judged over a whole run, and one-off events make no year typical.
     const bool is_one_year = std::fabs(campaign.horizon_s - kYear_s) < 1.0;

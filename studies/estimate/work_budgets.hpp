@@ -42,7 +42,6 @@ inline constexpr double kMinInputSamplingCpuBudget_s = 0.5;
 inline constexpr double kWarmUpSearchCpuBudget_s = 20.0;  ///< the warm-ups of all samples together
 
 // Comparisons and reviews.
-inline constexpr double kImportComparisonCpuBudget_s = 16.0;
 inline constexpr double kRegressionCheckCpuBudget_s = 60.0;
 inline constexpr double kReviewCpuBudget_s = 14.0;
 inline constexpr double kLargeReviewCpuBudget_s = 90.0;  ///< if variants would get too few runs
@@ -54,7 +53,6 @@ inline constexpr double kQuickPlanCpuTime_s = 2.0;   ///< until then, a clear ch
 inline constexpr double kFinalistCpuBudget_s = 0.2;  ///< plain runs of each design that is shown
 
 // Purchase reports.
-inline constexpr double kLeadingDesignsCpuBudget_s = 4.0;
 inline constexpr double kYearForecastCpuBudget_s = 3.0;  ///< for each design
 inline constexpr double kCpuBudgetPerTrial_s = 5.0;      ///< a selection with one input changed
 inline constexpr double kTotalTrialCpuBudget_s = 90.0;   ///< all such trials

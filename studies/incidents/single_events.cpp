@@ -416,14 +416,16 @@ IncidentEvent describe_events(const Model& model, const std::vector<EventSourceI
 bool wants_event_trials(const Campaign& campaign) {
   const MeasureOptions& options = campaign.measure_options;
   return !options.until_first_outage &&
-         (samples_rare_events(campaign.sampling) || options.objectives.has_rto_or_rpo());
+         (samples_rare_events(campaign.effort) || options.objectives.has_rto_or_rpo());
 }
 
 SingleEvents try_single_events(const Topology* topology, const System& system,
                                const Campaign& campaign, const WarmUp& warm_up,
                                EventTrialEffort effort, const std::atomic<bool>& cancelled) {
   SingleEvents events = SingleEventSampler(system, campaign, warm_up, cancelled).sample(effort);
-  if (topology == nullptr || !campaign.measure_options.objectives.has_rto_or_rpo()) return events;
+  if (topology == nullptr || effort == EventTrialEffort::for_screening ||
+      !campaign.measure_options.objectives.has_rto_or_rpo())
+    return events;
   const std::vector<Assumption> assumptions = find_assumptions(*topology);
   if (!any_has_typical_values(assumptions) || cancelled) return events;
   const auto typical_system =

@@ -199,7 +199,7 @@ LessonStepResult compute_least_available_service_result(const LazilyCompiledTopo
   if (exact && (!exact->weak_point_names.empty() || exact->metrics.at("downtime") == 0))
     return *exact;
   Campaign campaign = lesson_campaign(topology, cancelled);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   const Estimates estimates = simulate(topology, campaign).estimates;
   const ServiceEstimates& s = *std::ranges::max_element(
       estimates.services, {},
@@ -220,7 +220,7 @@ LessonStepResult compute_step_result(const LessonStep& step, const std::atomic<b
   if (step.action == StepAction::simulate)
     return to_step_result(simulate(first, campaign).estimates);
   const LazilyCompiledTopology& other = *step.comparison_or_solution_design->topology;
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   return to_step_result(compare_designs(
       {{"first", &first.system(), &first}, {"other", &other.system(), &other}}, campaign));
 }

@@ -24,10 +24,10 @@ constexpr std::uint64_t kMinNonzeroRuns = 100;  // with fewer, the sequential te
 constexpr std::size_t kMinDifferingBlocks = 20;
 
 /// True while a design's downtime is undersampled and rare-event sampling has used under 1 CPU s.
-bool needs_more_rare_event_blocks(const DesignResultAccumulator& result) {
+bool needs_more_rare_event_blocks(const DesignDriver& result) {
   const CampaignOutcome& outcome = result.outcome();
   constexpr std::uint64_t kMaxCpuTime_us = 1'000'000;
-  return result.per_block_means().uses_rare_event_blocks() &&
+  return result.block_means().uses_rare_event_blocks() &&
          outcome.rare_event_summary->event_count < kMaxCpuTime_us &&
          std::ranges::any_of(outcome.rare_event_summary->services, [](const ServiceSummary& s) {
            return s.downtime_and_outage_sums.x > 0 &&
@@ -83,8 +83,8 @@ bool PlanScheduler::has_pending_blocks() const {
   });
 }
 
-void PlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
-  for (const SerializedBlockResult& block : blocks) {
+void PlanScheduler::accept_simulated_blocks(std::vector<BlockResult> blocks) {
+  for (const BlockResult& block : blocks) {
     DesignState& design = *design_states_[block.design_index];
     design.result->add_block(block);
     design.cached_cost_intervals.clear();
@@ -106,14 +106,14 @@ void PlanScheduler::process_completed_round() {
   cpu_time_s_ = 0.0;
   for (const auto& design : design_states_) {
     if (!design->is_valid()) continue;
-    const System& system = *design->result->compiled_design().system;
+    const System& system = *design->result->design().system;
     cpu_time_s_ += estimated_cpu_s(system, design->result->outcome());
     design->unavailability = 0.0;
     for (std::size_t s = 0; s < system.services.size(); ++s) {
       if (system.services[s].parent_service_index) continue;
       const std::vector<double>& block_means =
-          design->result->per_block_means().rare_event_or_plain_means(
-              s, ComparedMeasure::unavailability);
+          design->result->block_means().rare_event_or_plain_means(s,
+                                                                  ComparedMeasure::unavailability);
       const double sum =
           compute_sequential_test_statistic(block_means, block_means.size(), 0.0).sum;
       design->unavailability =
@@ -157,17 +157,16 @@ PlanScheduler::DesignState* PlanScheduler::next_design_to_confirm() {
 /// Samples a design's rare failures and, if they matter, tests its feasibility again with
 /// rare-event sampling. Returns true if the caller must wait for the next round of blocks.
 bool PlanScheduler::start_rare_event_check(DesignState& design) {
-  DesignResultAccumulator& result = *design.result;
-  if (!samples_rare_events(result.compiled_design().campaign.sampling) ||
-      result.uses_rare_event_sampling())
+  DesignDriver& result = *design.result;
+  if (!samples_rare_events(result.design().campaign.effort) || design.uses_rare_event_sampling)
     return false;
-  result.request_rare_event_check();
+  design.request_rare_event_check();
   if (result.has_pending_blocks()) return true;
   if (!result.outcome().rare_event_summary ||
-      !rare_events_change_estimates(result.estimates(EstimateDetail::means)))
+      !rare_events_change_estimates(
+          interim_estimates(*result.design().system, result.design().campaign, result.outcome())))
     return false;
-  result.use_rare_event_sampling();
-  design.status = DesignStatus::undecided;
+  design.use_rare_event_sampling();
   // With no blocks pending, no worker's result will end this round, so process the round now.
   if (!result.has_pending_blocks()) process_completed_round();
   return true;
@@ -176,22 +175,23 @@ bool PlanScheduler::start_rare_event_check(DesignState& design) {
 /// Switches a design to rare-event sampling if plain Monte Carlo would need too long to estimate
 /// its downtime or data loss. Returns true if it switched.
 bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
-  DesignResultAccumulator& result = *design.result;
-  const auto& [topology, system, campaign, warm_up, is_solved] = result.compiled_design();
-  if (!samples_rare_events(campaign.sampling) || result.has_started_rare_event_check() ||
+  DesignDriver& result = *design.result;
+  const CompiledDesign& compiled = result.design();
+  const System& system = *compiled.system;
+  const Campaign& campaign = compiled.campaign;
+  if (!samples_rare_events(campaign.effort) || result.has_requested_rare_events() ||
       design.plain_monte_carlo_suffices)
     return false;
-  const bool losses_matter = system->costs.prices_lost_data() ||
+  const bool losses_matter = system.costs.prices_lost_data() ||
                              std::ranges::any_of(settings_.bounds, [](const MeasureBound& bound) {
                                return is_data_loss_measure(bound.measure);
                              });
   design.plain_monte_carlo_suffices =
-      !(losses_matter && has_undersampled_data_losses(*system, result.summary())) &&
-      runs_for_default_precision(*system, campaign, result.summary(), topology.get()) <=
+      !(losses_matter && has_undersampled_data_losses(system, result.summary())) &&
+      runs_for_default_precision(system, campaign, result.summary(), compiled.topology.get()) <=
           kMaxInitialPlainRuns;
   if (design.plain_monte_carlo_suffices) return false;
-  result.use_rare_event_sampling();
-  design.status = DesignStatus::undecided;
+  design.use_rare_event_sampling();
   return true;
 }
 
@@ -210,7 +210,7 @@ void PlanScheduler::decide_feasibility(DesignState& design) {
   const auto figures_at = [&](double error_probability) {
     return find_limited_figures(settings_, *design.result, error_probability);
   };
-  const bool is_screening = design.result->merged_block_count() <= screening_block_count_;
+  const bool is_screening = design.block_count() <= screening_block_count_;
   if (is_screening) return static_cast<void>(decides(figures_at(screening_error_probability_)));
   const double error = 0.5 * feasibility_error_probability_;
   const std::vector<LimitedFigure> interim = figures_at(error / kMaxInterimTests);
@@ -229,9 +229,9 @@ void PlanScheduler::decide_feasibility(DesignState& design) {
 /// infeasible. Returns true if the caller must first wait for more blocks.
 bool PlanScheduler::confirm_verdict(DesignState& design) {
   constexpr int kMaxDoublings = 4;
-  DesignResultAccumulator& result = *design.result;
+  DesignDriver& result = *design.result;
   if (design.is_confirmed) return false;
-  if (result.request_runs_to_pair()) return true;
+  if (design.request_runs_to_pair()) return true;
   result.request_typical_runs();
   if (assesses_listed_designs_) request_blocks_for_assessment(design, true);
   if (result.has_pending_blocks()) return true;
@@ -250,7 +250,7 @@ bool PlanScheduler::confirm_verdict(DesignState& design) {
     design.mark_infeasible(missed_objective_key(*worst));
   } else if (std::ranges::all_of(assessment.objectives, needs_only_runs) &&
              design.is_below_run_limit() && ++design.doublings_to_confirm <= kMaxDoublings) {
-    result.request_blocks_up_to(2 * result.merged_block_count());
+    design.request_blocks_up_to(2 * design.block_count());
   } else {
     design.status = DesignStatus::not_shown;
   }
@@ -343,12 +343,12 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
 /// only one design has simulated may contain an expensive failure that would hit both.
 double PlanScheduler::yearly_cost_difference(const DesignState& a, const DesignState& b) const {
   // Check that both designs use one sampler: rare-event sampling finds costs that plain runs miss.
-  const bool same_sampling = a.result->per_block_means().uses_rare_event_blocks() ==
-                             b.result->per_block_means().uses_rare_event_blocks();
+  const bool same_sampling = a.result->block_means().uses_rare_event_blocks() ==
+                             b.result->block_means().uses_rare_event_blocks();
   const auto costs_of = [&](const DesignState& design) -> const std::vector<double>& {
     return same_sampling
                ? design.random_costs_by_block()
-               : design.result->per_block_means().plain_means(0, ComparedMeasure::cost_per_year);
+               : design.result->block_means().plain_means(0, ComparedMeasure::cost_per_year);
   };
   const std::size_t blocks = std::min(costs_of(a).size(), costs_of(b).size());
   if (!has_random_costs_ || blocks == 0) return a.mean_cost_per_year - b.mean_cost_per_year;
@@ -361,7 +361,7 @@ double PlanScheduler::yearly_cost_difference(const DesignState& a, const DesignS
 Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
   const auto [cached, is_new] = cached_cost_intervals.try_emplace(error_probability);
   if (!is_new) return cached->second;
-  const CompiledDesign& compiled = result->compiled_design();
+  const CompiledDesign& compiled = result->design();
   Campaign adjusted = compiled.campaign;
   adjusted.confidence = 1.0 - 2.0 * error_probability;
   const System& system = *compiled.system;
@@ -413,13 +413,11 @@ void PlanScheduler::schedule_next_round() {
     }
   }
   const auto request_more = [&](DesignState& design, std::uint32_t total_blocks) {
-    if (!use_rare_event_sampling_if_needed(design))
-      design.result->request_blocks_up_to(total_blocks);
+    if (!use_rare_event_sampling_if_needed(design)) design.request_blocks_up_to(total_blocks);
     return design.result->has_pending_blocks();
   };
   const auto next_block_count = [](const DesignState& design) {
-    return static_cast<std::uint32_t>(
-        next_precision_check_block(design.result->merged_block_count()));
+    return static_cast<std::uint32_t>(next_precision_check_block(design.block_count()));
   };
   bool has_work = false;
   if (cheapest != nullptr && cheapest->status == DesignStatus::undecided) {
@@ -428,8 +426,8 @@ void PlanScheduler::schedule_next_round() {
     // The cheapest design is feasible, but others may still be cheaper. Designs with fewer blocks
     // catch up first, so that there are common blocks to compare.
     for (DesignState* design : others) {
-      if (design->result->merged_block_count() < cheapest->result->merged_block_count()) {
-        has_work = request_more(*design, cheapest->result->merged_block_count()) || has_work;
+      if (design->block_count() < cheapest->block_count()) {
+        has_work = request_more(*design, cheapest->block_count()) || has_work;
       } else {
         has_work = request_more(*cheapest, next_block_count(*cheapest)) || has_work;
         has_work = request_more(*design, next_block_count(*design)) || has_work;
@@ -453,8 +451,7 @@ std::optional<std::size_t> PlanScheduler::best_design_so_far() const {
   };
   const DesignState* best = nullptr;
   for (const auto& design : design_states_) {
-    if (!design->is_contender() || design->result->merged_block_count() == 0 ||
-        design->awaits_event_verdict())
+    if (!design->is_contender() || design->block_count() == 0 || design->awaits_event_verdict())
       continue;
     const bool seems_feasible = std::ranges::all_of(
         find_limited_figures(settings_, *design->result, screening_error_probability_),
@@ -466,7 +463,7 @@ std::optional<std::size_t> PlanScheduler::best_design_so_far() const {
 }
 
 double PlanScheduler::unavailability_variance(std::size_t design) const {
-  const auto& values = design_states_[design]->result->per_block_means().rare_event_or_plain_means(
+  const auto& values = design_states_[design]->result->block_means().rare_event_or_plain_means(
       0, ComparedMeasure::unavailability);
   return compute_sequential_test_statistic(values, values.size(), 0.0).term_variance *
          kRunsPerBlock;

@@ -13,8 +13,9 @@
 #include "studies/assessment/bottleneck.hpp"
 #include "studies/estimate/objectives.hpp"
 #include "studies/plan/sequential_test.hpp"
-#include "studies/study/block_scheduler.hpp"
-#include "studies/study/results.hpp"
+#include "studies/run/design_driver.hpp"
+#include "studies/run/runner.hpp"
+#include "studies/study/design_cache.hpp"
 
 namespace nines {
 
@@ -69,8 +70,14 @@ struct DesignAssessment {
   std::optional<OverloadCause> overload_cause;  ///< set if overload causes most of the downtime
   std::string missed_objective;                 ///< a key such as "rto_s"; empty if none is known
   bool is_listed = false;  ///< chosen, one of few designs, on the Pareto front, or a near miss
+  std::shared_ptr<const DesignDriver> driver;  ///< of `estimates`; null without runs
   bool is_pareto_optimal = false;  ///< no other design is estimated cheaper and more available
 };
+
+/// Returns `alternative` minus `baseline`, as `nines compare` defines it. Both must have runs.
+std::vector<DesignDifference> differences_between(const DesignAssessment& baseline,
+                                                  const DesignAssessment& alternative,
+                                                  double confidence);
 
 struct PlanResult {
   std::vector<DesignAssessment> designs;
@@ -116,8 +123,9 @@ class PlanScheduler final : public RunBlockScheduler {
   ~PlanScheduler() override;
 
   std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
-  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
+  void accept_simulated_blocks(std::vector<BlockResult> blocks) override;
   bool is_done() const override { return is_decided_ && !has_pending_blocks(); }
+  BlockBytes block_bytes() const override { return BlockBytes::not_needed; }
 
   /// Asks for the figures and verdicts of the designs that reports list, not only for the choice.
   /// Once that is made, they get rare-event sampling and typical values. Call it before any block.
@@ -129,7 +137,7 @@ class PlanScheduler final : public RunBlockScheduler {
 
  private:
   struct DesignState;
-  double count_feasibility_tests(const DesignResultAccumulator& result) const;
+  double count_feasibility_tests(const DesignDriver& result) const;
   /// Adds the state of design `d`, and returns its number of constraints (0 if it is invalid).
   double add_design(std::size_t d, std::string& currency);
   bool has_pending_blocks() const;

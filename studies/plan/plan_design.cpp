@@ -8,6 +8,7 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/estimate/permanent_loss.hpp"
+#include "studies/run/stopping.hpp"
 
 namespace nines {
 namespace {
@@ -27,6 +28,35 @@ double assumed_writes_per_loss(const System& system,
 }
 
 }  // namespace
+
+void PlanScheduler::DesignState::request_blocks_up_to(std::uint32_t total) {
+  const auto limit = static_cast<std::uint32_t>(result->design().campaign.runs / kRunsPerBlock);
+  requested_block_count = std::max(requested_block_count, std::min(total, limit));
+  result->request_plain_runs(std::uint64_t{requested_block_count} * kRunsPerBlock);
+  if (uses_rare_event_sampling) result->request_rare_event_blocks(requested_block_count);
+}
+
+void PlanScheduler::DesignState::request_rare_event_check(std::uint32_t min_blocks) {
+  if (!result->has_requested_rare_events())
+    result->request_rare_event_blocks(min_blocks, kRareCauseCoverageCpuBudget_s);
+}
+
+void PlanScheduler::DesignState::use_rare_event_sampling() {
+  request_rare_event_check();
+  uses_rare_event_sampling = true;
+  result->prefer_rare_event_blocks();
+  request_blocks_up_to(requested_block_count);
+  status = DesignStatus::undecided;
+}
+
+bool PlanScheduler::DesignState::request_runs_to_pair() {
+  const double years = result->summary().total_simulated_s / kYear_s;
+  if (result->paired_runs() || 4.0 * years >= kMaxInitialPlainRuns ||
+      !any_has_typical_values(find_assumptions(*result->design().topology)))
+    return false;
+  request_blocks_up_to(2 * block_count());
+  return result->has_pending_blocks();
+}
 
 std::optional<ComparedMeasure> find_per_block_measure(const std::string& name) {
   for (std::size_t m = 0; m < kComparedMeasureCount; ++m) {
@@ -92,10 +122,10 @@ std::string missed_objective_key(const ObjectiveEstimate& objective) {
 }
 
 std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
-                                                const DesignResultAccumulator& design,
+                                                const DesignDriver& design,
                                                 double error_probability) {
-  const System& system = *design.compiled_design().system;
-  Campaign campaign = design.compiled_design().campaign;
+  const System& system = *design.design().system;
+  Campaign campaign = design.design().campaign;
   campaign.confidence = std::max(campaign.confidence, 1.0 - 2.0 * error_probability);
   const Estimates estimates = interim_estimates(system, campaign, design.outcome());
   std::vector<LimitedFigure> figures;

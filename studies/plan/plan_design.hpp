@@ -16,8 +16,8 @@ namespace nines {
 
 struct PlanScheduler::DesignState {
   std::size_t design_index = 0;
-  std::unique_ptr<DesignResultAccumulator> result;  ///< null if the design is invalid
-  Message invalid_reason;                           ///< empty if the design is valid
+  std::shared_ptr<DesignDriver> result;  ///< null if the design is invalid
+  Message invalid_reason;                ///< empty if the design is valid
   DesignStatus status = DesignStatus::undecided;
   double fixed_cost_per_year = 0.0;            ///< the yearly cost that is not random
   double yearly_fixed_cost_at_max_size = 0.0;  ///< yearly, if autoscaling buys every member it may
@@ -26,7 +26,10 @@ struct PlanScheduler::DesignState {
   double unavailability = 0.0;   ///< the worst service's mean over the blocks so far
   std::string missed_objective;  ///< key of the objective that made the design infeasible
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
-  bool is_confirmed = false;                ///< its whole assessment meets the objectives
+  bool uses_rare_event_sampling = false;    ///< it gets as many such blocks as plain ones
+  bool is_precision_requested = false;
+  std::uint32_t requested_block_count = 0;
+  bool is_confirmed = false;  ///< its whole assessment meets the objectives
   int doublings_to_confirm = 0;
   bool is_assessed = false;  ///< its blocks for the report have been requested
   bool are_events_judged = false;
@@ -34,7 +37,7 @@ struct PlanScheduler::DesignState {
   /// True if it must meet the RTO and RPO on single events, and is not yet known to.
   bool awaits_event_verdict() const {
     return !are_events_judged &&
-           result->compiled_design().campaign.measure_options.objectives.has_rto_or_rpo();
+           result->design().campaign.measure_options.objectives.has_rto_or_rpo();
   }
   bool is_valid() const { return result != nullptr; }
   void mark_infeasible(const std::string& measure) {
@@ -42,12 +45,24 @@ struct PlanScheduler::DesignState {
   }
   bool is_contender() const { return status == DesignStatus::undecided || is_feasible(); }
   bool is_feasible() const { return status == DesignStatus::feasible; }
-  bool is_below_run_limit() const { return result->merged_block_count() < result->max_blocks(); }
+  std::uint32_t block_count() const {
+    return static_cast<std::uint32_t>(result->summary().runs / kRunsPerBlock);
+  }
+  bool is_below_run_limit() const {
+    return result->summary().runs < result->design().campaign.runs;
+  }
+  void request_blocks_up_to(std::uint32_t total);
+  /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
+  void request_rare_event_check(std::uint32_t min_blocks = 1);
+  void use_rare_event_sampling();
+  /// Requests plain runs while fewer could be repeated with typical values than a default run
+  /// repeats. Returns true if it did.
+  bool request_runs_to_pair();
   /// Returns the confidence interval of the yearly cost, with this error probability on each side.
   Estimate cost_interval(double error_probability);
   /// Returns each block's mean random cost per year, which is recorded under service 0.
   const std::vector<double>& random_costs_by_block() const {
-    return result->per_block_means().rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
+    return result->block_means().rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
   }
   /// Returns the yearly fixed cost plus the mean random cost of the blocks so far.
   double estimate_cost_per_year() const {
@@ -75,7 +90,7 @@ struct LimitedFigure {
 /// Returns what the study's bounds and the topology's objectives limit, for every service.
 /// `error_probability` applies to each side of a confidence interval.
 std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
-                                                const DesignResultAccumulator& design,
+                                                const DesignDriver& design,
                                                 double error_probability);
 /// Returns the estimates that `bound` limits. Of a measure that is recorded for each block, only
 /// those of top-level services count.

@@ -10,7 +10,7 @@ namespace nines {
 
 /// A covered event that misses an objective rejects the design; so does an open verdict.
 void PlanScheduler::judge_single_events(DesignState& design) const {
-  const CompiledDesign& compiled = design.result->compiled_design();
+  const CompiledDesign& compiled = design.result->design();
   const SingleEvents& events = *design.result->single_events();
   const std::vector<EventVerdict> misses =
       find_event_misses(*compiled.system, compiled.campaign.measure_options.objectives, events);

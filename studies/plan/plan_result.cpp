@@ -145,7 +145,22 @@ void mark_listed_designs(const Study& study, PlanResult& result) {
   for (DesignAssessment* const d : first_n(misses, kMaxNearMisses)) d->is_listed = true;
 }
 
+BlockMeanSeries blocks_to_compare(const DesignAssessment& design) {
+  BlockMeanSeries blocks = design.driver->block_means();
+  blocks.prefer_rare_event_blocks();
+  return blocks;
+}
+
 }  // namespace
+
+std::vector<DesignDifference> differences_between(const DesignAssessment& baseline,
+                                                  const DesignAssessment& alternative,
+                                                  double confidence) {
+  return compute_measure_differences(
+      {*baseline.driver->design().system, baseline.estimates, blocks_to_compare(baseline)},
+      {*alternative.driver->design().system, alternative.estimates, blocks_to_compare(alternative)},
+      confidence);
+}
 
 ObjectiveResult ObjectiveResult::of_share(const ObjectiveEstimate& objective) {
   ObjectiveResult result{key_of(objective.kind),  objective.target, objective.is_slo(), {}, {},
@@ -200,52 +215,48 @@ void PlanScheduler::request_blocks_for_assessment(DesignState& design, bool is_c
   constexpr double kMaxGrowthOfScreeningRuns = 4.0;
   constexpr std::uint32_t kMinRareEventBlocks = 2;
   if (std::exchange(design.is_assessed, true)) return;
-  DesignResultAccumulator& result = *design.result;
+  DesignDriver& result = *design.result;
   if (design.status != DesignStatus::infeasible) result.request_typical_runs();
-  const CompiledDesign& compiled = result.compiled_design();
+  const CompiledDesign& compiled = result.design();
   if (is_choice || compiled.campaign.measure_options.objectives.has_rto_or_rpo())
     result.request_event_trials();
-  if (!samples_rare_events(compiled.campaign.sampling)) return;
-  result.request_rare_event_check(kMinRareEventBlocks);
+  if (!samples_rare_events(compiled.campaign.effort)) return;
+  design.request_rare_event_check(kMinRareEventBlocks);
   if (!designs_.study().search) return;
-  const double affordable_blocks = result.merged_block_count() * kFinalistCpuBudget_s /
+  const double affordable_blocks = design.block_count() * kFinalistCpuBudget_s /
                                    estimated_cpu_s(*compiled.system, result.summary());
-  result.request_blocks_up_to(static_cast<std::uint32_t>(
+  design.request_blocks_up_to(static_cast<std::uint32_t>(
       std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
 }
 
 /// Rare causes can put other designs on the Pareto front, so this is repeated until none is new.
 void PlanScheduler::request_blocks_for_assessment() {
-  const auto is_left = [](const auto& design) {
-    return design->is_valid() && !design->is_assessed;
+  const auto is_left = [&](const auto& design) {
+    return design->is_valid() &&
+           (!design->is_assessed || (settings_.precision && !design->is_precision_requested));
   };
   if (!assesses_listed_designs_ || std::ranges::none_of(design_states_, is_left)) return;
   const PlanResult so_far = result();
   for (const auto& design : design_states_) {
-    if (is_left(design) && so_far.designs[design->design_index].is_listed)
-      request_blocks_for_assessment(*design, false);
+    if (!is_left(design) || !so_far.designs[design->design_index].is_listed) continue;
+    request_blocks_for_assessment(*design, false);
+    design->is_precision_requested = true;
+    if (settings_.precision) design->result->follow_stopping_rules();
   }
 }
 
 /// Returns how much more `design` costs a year, as `nines compare` defines it.
 double PlanScheduler::assessed_cost_difference(const DesignAssessment& design,
                                                const DesignAssessment& chosen) const {
-  const auto view_of = [&](const DesignAssessment& d, BlockMeanSeries& blocks) {
-    const DesignResultAccumulator& result = *design_states_[d.design_index]->result;
-    blocks = result.per_block_means();
-    blocks.prefer_rare_event_blocks();
-    return DesignResultView{*result.compiled_design().system, d.estimates, blocks};
-  };
-  BlockMeanSeries chosen_blocks, design_blocks;
-  const DesignResultView baseline = view_of(chosen, chosen_blocks);
-  const DesignResultView alternative = view_of(design, design_blocks);
+  const BlockMeanSeries chosen_blocks = blocks_to_compare(chosen);
+  const BlockMeanSeries design_blocks = blocks_to_compare(design);
   // Designs that differ only in price have equal blocks, though not equally many.
   const auto& a = chosen_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
   const auto& b = design_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
   if (const auto [i, j] = std::ranges::mismatch(a, b); i == a.end() || j == b.end())
-    return fixed_cost_per_year(alternative.system) - fixed_cost_per_year(baseline.system);
-  for (const DesignDifference& d :
-       compute_measure_differences(baseline, alternative, settings_.confidence)) {
+    return fixed_cost_per_year(*design.driver->design().system) -
+           fixed_cost_per_year(*chosen.driver->design().system);
+  for (const DesignDifference& d : differences_between(chosen, design, settings_.confidence)) {
     if (d.measure == ComparedMeasure::cost_per_year) return d.difference.value;
   }
   return design.cost_per_year - chosen.cost_per_year;
@@ -259,8 +270,9 @@ DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   if (design.status == DesignStatus::infeasible) assessment.verdict = Verdict::missed;
   assessment.missed_objective = design.missed_objective;
   if (!design.is_valid() || design.result->summary().runs == 0) return assessment;
-  const DesignResultAccumulator& result = *design.result;
-  const CompiledDesign& compiled = result.compiled_design();
+  const DesignDriver& result = *design.result;
+  const CompiledDesign& compiled = result.design();
+  assessment.driver = design.result;
   assessment.runs = result.summary().runs;
   assessment.estimates = result.assessment(EstimateDetail::with_causes);
   // A design that was too expensive to be judged on events may turn out to miss on one.
@@ -295,7 +307,7 @@ PlanResult PlanScheduler::result() const {
     result.total_runs += result.designs.back().runs;
     if (result.designs.back().runs == 0) continue;
     result.cpu_time_s +=
-        estimated_cpu_s(*design->result->compiled_design().system, design->result->outcome());
+        estimated_cpu_s(*design->result->design().system, design->result->outcome());
   }
   result.chosen_index = is_decided_ ? chosen_index_ : best_design_so_far();
   result.is_conclusive =

@@ -25,13 +25,12 @@ bool has_priced_losses(const CompiledCosts& costs) {
 
 /// Returns the number of feasibility tests of a design: one for each bound on each service or
 /// group, and one for each required share. Throws `InvalidDesign` if a bound applies to nothing.
-double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& result) const {
-  const System& system = *result.compiled_design().system;
+double PlanScheduler::count_feasibility_tests(const DesignDriver& result) const {
+  const System& system = *result.design().system;
   double constraints = 0.0;
   for (const MeasureBound& bound : settings_.bounds) {
     const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
-    double subjects =
-        measure ? 0.0 : static_cast<double>(result.compiled_design().topology->groups.size());
+    double subjects = measure ? 0.0 : static_cast<double>(result.design().topology->groups.size());
     for (const CompiledService& service : system.services) {
       subjects +=
           !service.parent_service_index && (!measure || has_measure(system, service, *measure))
@@ -49,8 +48,7 @@ double PlanScheduler::count_feasibility_tests(const DesignResultAccumulator& res
   }
   using enum ObjectiveKind;
   for (const ObjectiveKind kind : {availability, requests, rto, rpo_writes, rpo_time}) {
-    const auto objective =
-        result.compiled_design().campaign.measure_options.objectives.find_any(kind);
+    const auto objective = result.design().campaign.measure_options.objectives.find_any(kind);
     if (objective && objective->required_share > 0) ++constraints;
   }
   return constraints;
@@ -61,9 +59,8 @@ double PlanScheduler::add_design(std::size_t d, std::string& currency) {
   design.design_index = d;
   double constraints = 0.0;
   try {
-    design.result =
-        std::make_unique<DesignResultAccumulator>(designs_.get(d), settings_.max_runs_per_design);
-    const CompiledCosts& costs = design.result->compiled_design().system->costs;
+    design.result = std::make_shared<DesignDriver>(designs_.get(d));
+    const CompiledCosts& costs = design.result->design().system->costs;
     if (costs.has_prices() && currency.empty()) currency = costs.currency;
     if (costs.has_prices() && costs.currency != currency) {
       throw std::invalid_argument(fmt::format(
@@ -78,12 +75,12 @@ double PlanScheduler::add_design(std::size_t d, std::string& currency) {
     if (first_invalid_reason_.empty()) first_invalid_reason_ = error.what();
     return 0.0;
   }
-  design.result->request_blocks_up_to(screening_block_count_);
-  const Topology& topology = *design.result->compiled_design().topology;
+  design.request_blocks_up_to(screening_block_count_);
+  const Topology& topology = *design.result->design().topology;
   const std::vector<RuleVerdict> rules = judge_rules(topology);
   if (const RuleVerdict* const broken = first_broken_rule(rules))
     design.mark_infeasible(key_of(broken->rule));
-  const System& system = *design.result->compiled_design().system;
+  const System& system = *design.result->design().system;
   const CompiledCosts& costs = system.costs;
   has_random_costs_ = has_random_costs_ || !costs.repair_cost_by_mode.empty() ||
                       !costs.scaled_member_running_costs.empty() || has_priced_losses(costs);
@@ -121,8 +118,8 @@ PlanScheduler::PlanScheduler(DesignCache& designs,
                                     : "no design is valid: " + first_invalid_reason_);
   }
   const auto has_other_goal = [](const auto& d) {
-    return d->is_valid() && (has_priced_losses(d->result->compiled_design().system->costs) ||
-                             d->result->compiled_design().topology->rules.any_set());
+    return d->is_valid() && (has_priced_losses(d->result->design().system->costs) ||
+                             d->result->design().topology->rules.any_set());
   };
   // With a rule, or a price on downtime or lost data, cost can be minimised without any bound.
   if (constraints == 0.0 && std::ranges::any_of(design_states_, has_other_goal)) constraints = 1.0;

@@ -16,7 +16,7 @@ ResumablePlanScheduler::ResumablePlanScheduler(PlanScheduler& plan, DesignCache&
     store.for_each_response_time_distribution(d, [&](const std::string& encoded) {
       decode_response_distributions(encoded, designs.get(d)->system->services);
     });
-    store.for_each_block(d, [&](const SerializedBlockResult& block) {
+    store.for_each_block(d, [&](const BlockResult& block) {
       stored_blocks_[{d, block.block_index}] = block;
     });
   }
@@ -33,8 +33,8 @@ std::optional<BlockAssignment> ResumablePlanScheduler::next_assignment(std::uint
   return inner_scheduler_.next_assignment(max_blocks);
 }
 
-void ResumablePlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
-  if (!blocks.empty()) store_.add_blocks(blocks);
+void ResumablePlanScheduler::accept_simulated_blocks(std::vector<BlockResult> blocks) {
+  store_.add_blocks(blocks);
   inner_scheduler_.accept_simulated_blocks(std::move(blocks));
 }
 
@@ -60,6 +60,8 @@ Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
     }
     if (change == StudyChange::simulation) refuse("it holds the results of a different plan");
     if (stored_texts.plan_seed != current_texts.plan_seed) refuse("its plan used a different seed");
+    if (stored_texts.plan_horizon_s != current_texts.plan_horizon_s)
+      refuse("its plan used a different --horizon");
     if (stored_texts.rare_event_sampling_disabled != current_texts.rare_event_sampling_disabled)
       refuse("its plan used a different --no-rare-events setting");
     if ((stored_texts.period == StudyPeriod::steady_state) !=

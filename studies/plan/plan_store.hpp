@@ -16,14 +16,14 @@ class ResumablePlanScheduler final : public RunBlockScheduler {
   ResumablePlanScheduler(PlanScheduler& plan, DesignCache& designs, Store& store);
 
   std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
-  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
+  void accept_simulated_blocks(std::vector<BlockResult> blocks) override;
   bool is_done() const override { return inner_scheduler_.is_done(); }
 
  private:
   PlanScheduler& inner_scheduler_;
   Store& store_;
   /// Stored blocks that the plan has not requested yet, by (design, block) index.
-  std::map<std::pair<std::uint32_t, std::uint32_t>, SerializedBlockResult> stored_blocks_;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, BlockResult> stored_blocks_;
 };
 
 /// Opens the store of a plan, or creates it. `loaded.texts.plan_seed` must be set. Throws

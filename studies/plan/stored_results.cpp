@@ -4,6 +4,7 @@
 
 #include "studies/plan/plan_store.hpp"
 #include "studies/study/resume.hpp"
+#include "studies/study/stored_design.hpp"
 #include "studies/study/study_estimates.hpp"
 
 namespace nines {
@@ -25,19 +26,21 @@ void add_stored_figures(std::size_t design, std::vector<NamedEstimate> figures,
 /// Renumbers a shard's blocks consecutively, which is valid because blocks are independent.
 std::vector<NamedEstimate> figures_so_far(const Store& store, DesignCache& designs,
                                           std::uint32_t design) {
-  DesignResultAccumulator result(designs.get(design));
+  DesignDriver result(designs.get(design));
   if (store.shard().count == 1) {
-    result.add_stored_blocks(store, design);
+    resume_study_design(result, store, design);
   } else {
     store.for_each_response_time_distribution(design, [&](const std::string& encoded) {
-      decode_response_distributions(encoded, result.compiled_design().system->services);
+      decode_response_distributions(encoded, result.design().system->services);
     });
+    start_study_design(result);
     std::uint32_t next = 0;
-    store.for_each_block(design, [&](SerializedBlockResult block) {
+    store.for_each_block(design, [&](BlockResult block) {
       if (block.runs > 0) block.block_index = next++;
       result.add_block(block);
     });
   }
+  result.stop(StopReason::interrupt);
   if (!result.has_figures()) return {};
   return rows_to_store(designs, result);
 }

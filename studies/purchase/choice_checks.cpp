@@ -3,7 +3,7 @@
 
 #include "studies/purchase/purchase.hpp"
 #include "studies/run/assumption_check.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 
 namespace nines {
 namespace {
@@ -30,10 +30,7 @@ std::optional<PlanResult> select_with_typical_values(const PurchaseAnalysis& pur
   loaded.study->plan_settings.max_runs_per_design = max_runs_per_trial(purchase);
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, nullptr);
-  const std::atomic<bool> never_interrupted = false;
-  if (!run_on_threads(scheduler, designs, options.threads,
-                      options.interrupted != nullptr ? *options.interrupted : never_interrupted))
-    return std::nullopt;
+  if (!run_scheduler(scheduler, options.workers)) return std::nullopt;
   return scheduler.result();
 }
 
@@ -42,19 +39,10 @@ std::optional<PlanResult> select_with_typical_values(const PurchaseAnalysis& pur
 void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                   const PurchaseAnalysisOptions& options) {
   if (!purchase.chosen_index || !loaded.study) return;
-  CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
-  const LazilyCompiledTopology& topology = *chosen.compiled->topology;
-  Campaign campaign = chosen.compiled->campaign;
-  campaign.threads = options.threads;
-  campaign.interrupted = options.interrupted;
+  const CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
   TypicalChoice& typical =
       purchase.typical_choice.emplace(TypicalChoice{chosen.assessment.estimates});
-  // The check repeats a quarter of the runs. It must not have fewer than the plan's own check.
-  const std::uint64_t runs =
-      std::max(chosen.assessment.runs, 4 * typical.estimates.assumption_effects.runs);
-  check_assumptions(topology, campaign, runs, typical.estimates);
-  typical.estimates.objectives =
-      chosen.assessment.estimates.objectives;  // the plan has judged them
+  name_assumptions_that_matter(*chosen.assessment.driver, options.workers, typical.estimates);
   // Typical values only make designs worse, so a design that they leave alone still wins.
   if (!typical_values_do_harm(typical.estimates)) return;
   const auto result = select_with_typical_values(purchase, loaded, options);

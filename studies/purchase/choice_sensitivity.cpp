@@ -9,7 +9,7 @@
 #include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
 #include "studies/purchase/assumptions.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/sensitivity.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/regex.hpp"
@@ -57,10 +57,10 @@ void add_influences(const LoadResult& design, const PurchaseAnalysisOptions& opt
                     PurchaseAnalysis& purchase) {
   Campaign campaign = default_campaign(*design.topology);
   campaign.measure_options = {};
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   campaign.seed = purchase.seed;
-  campaign.threads = options.threads;
-  campaign.interrupted = options.interrupted;
+  campaign.threads = options.workers.threads;
+  campaign.interrupted = options.workers.interrupted;
   for (const InputSensitivity& effect : measure_input_effects(design, campaign, {}).effects) {
     const std::string& path = effect.input.key_path;
     const auto assumption = std::ranges::find(
@@ -90,7 +90,7 @@ class ChoiceSensitivityAnalyser {
         options_(options) {}
 
   bool may_test(const InputAssumption& assumption) const {
-    return !interrupt_flag() &&
+    return !options_.workers.is_interrupted() &&
            cpu_time_spent_s_ <
                (assumption.is_negligible ? kCpuBudgetForAllInputs_s : kTotalTrialCpuBudget_s);
   }
@@ -117,7 +117,8 @@ class ChoiceSensitivityAnalyser {
                         (changes_choice(1.05) || changes_choice(1.1) || changes_choice(1.2)));
     }
     std::ranges::sort(assumption.sensitivity_trials, {}, &SensitivityTrial::input_multiplier);
-    assumption.was_sensitivity_tested = !interrupt_flag() && !assumption.sensitivity_trials.empty();
+    assumption.was_sensitivity_tested =
+        !options_.workers.is_interrupted() && !assumption.sensitivity_trials.empty();
   }
 
  private:
@@ -145,14 +146,10 @@ class ChoiceSensitivityAnalyser {
                       2);
   }
 
-  const std::atomic<bool>& interrupt_flag() const {
-    return options_.interrupted != nullptr ? *options_.interrupted : fallback_interrupt_flag_;
-  }
-
   /// Repeats the plan with another value. Returns nullopt if interrupted or the value is invalid.
   std::optional<SensitivityTrial> run_trial(const InputAssumption& assumption, double multiplier,
                                             double share_of_way) {
-    if (interrupt_flag() || !loaded_study_.study || !loaded_study_.base_topology)
+    if (options_.workers.is_interrupted() || !loaded_study_.study || !loaded_study_.base_topology)
       return std::nullopt;
     loaded_study_.study->perturbation = {path_with_range_wildcard(assumption.input.key_path),
                                          multiplier, share_of_way, purchase_.search.has_value()};
@@ -167,8 +164,7 @@ class ChoiceSensitivityAnalyser {
     } catch (const std::invalid_argument&) {
       return trial;  // no design is valid
     }
-    if (!run_on_threads(*scheduler, designs, options_.threads, interrupt_flag()))
-      return std::nullopt;
+    if (!run_scheduler(*scheduler, options_.workers)) return std::nullopt;
     const PlanResult result = scheduler->result();
     cpu_time_spent_s_ += result.cpu_time_s;
     trial.chosen_index = result.chosen_index;
@@ -184,7 +180,6 @@ class ChoiceSensitivityAnalyser {
   std::size_t best_design_index_;
   LoadedStudy loaded_study_;
   const PurchaseAnalysisOptions& options_;
-  std::atomic<bool> fallback_interrupt_flag_ = false;
   double cpu_time_spent_s_ = 0.0;
   int threshold_search_count_ = 0;
 };
@@ -205,7 +200,7 @@ void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& l
   std::vector<std::size_t> designs{best};
   for (const CandidateDesign& design : purchase.designs) {
     const std::size_t index = design.assessment.design_index;
-    if (design.was_resimulated && index != best) designs.push_back(index);
+    if (design.is_leading && index != best) designs.push_back(index);
   }
   std::vector<InputAssumption>& assumptions = purchase.assumptions;
   assumptions.clear();

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "studies/purchase/purchase.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "topologies/features/load.hpp"
 
 namespace nines {
@@ -52,10 +52,7 @@ void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const Loa
       std::min(settings.max_runs_per_design, static_cast<std::uint64_t>(equivalent_runs));
   DesignCache designs(one_year_study);
   PlanScheduler scheduler(designs, nullptr);
-  const std::atomic<bool> never_interrupted = false;
-  if (!run_on_threads(scheduler, designs, options.threads,
-                      options.interrupted != nullptr ? *options.interrupted : never_interrupted))
-    return;
+  if (!run_scheduler(scheduler, options.workers)) return;
   const PlanResult result = scheduler.result();
   if (result.is_conclusive && result.chosen_index && result.chosen_index != purchase.chosen_index) {
     purchase.best_design_for_first_year =

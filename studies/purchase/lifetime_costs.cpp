@@ -157,19 +157,19 @@ void compare_designs_with_best(PurchaseAnalysis& purchase) {
   for (CandidateDesign& design : purchase.designs) {
     design.year_forecasts.clear();
     if (!design.has_estimates() || &design == &best) continue;
-    // The additional runs give paired differences, but only of the downtime at all hours.
+    // Paired runs give differences only of the downtime at all hours.
     const bool counts_service_hours = purchase.service_time_per_year_s.has_value();
-    if (!design.was_resimulated || counts_service_hours) {
+    if (!design.is_leading || counts_service_hours) {
       design.downtime_vs_best_s =
           subtract_estimates(design.downtime_per_year_s, best.downtime_per_year_s);
     }
-    if (!design.was_resimulated)
+    if (!design.is_leading)
       design.cost_vs_best = subtract_estimates(design.costs.total, best.costs.total);
     const auto priced_s = [&](const CandidateDesign& candidate) {
       return priced_downtime_s(
           reported_service_estimates(purchase, candidate.assessment.estimates));
     };
-    if (!design.was_resimulated || purchase.prices_service_hours_only)
+    if (!design.is_leading || purchase.prices_service_hours_only)
       design.priced_downtime_vs_best_s = subtract_estimates(priced_s(design), priced_s(best));
     design.break_even_downtime_price = compute_break_even_downtime_price(purchase, best, design);
   }

@@ -12,7 +12,7 @@ const ServiceEstimates& reported_service_estimates(const PurchaseAnalysis& purch
 /// Sets the downtime and lifetime costs of `design` from its estimates.
 void compute_lifetime_figures(const PurchaseAnalysis& purchase, CandidateDesign& design);
 
-/// Sets each design's break-even downtime price and, unless `was_resimulated`, its differences from
+/// Sets each design's break-even downtime price and, unless `is_leading`, its differences from
 /// the best design. Also finds the closest alternatives and, if years are alike, the yearly costs.
 void compare_designs_with_best(PurchaseAnalysis& purchase);
 

@@ -5,12 +5,13 @@
 
 #include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
+#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/single_failures.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/definition/bounds.hpp"
-#include "studies/study/runner.hpp"
 
 namespace nines {
 namespace {
@@ -248,7 +249,12 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
   purchase.plan_cpu_time_s = result.cpu_time_s;
   for (const DesignAssessment& assessment : result.designs) {
     CandidateDesign design{assessment, factor_settings_of(study, assessment.design_index)};
-    if (assessment.runs > 0) design.compiled = designs.get(assessment.design_index);
+    if (assessment.driver) {
+      design.compiled = assessment.driver->design_ptr();
+      design.cpu_per_run_s =
+          estimated_cpu_s(*design.compiled->system, assessment.driver->summary()) /
+          static_cast<double>(assessment.runs);
+    }
     purchase.designs.push_back(std::move(design));
   }
   purchase.chosen_or_closest_design_index =
@@ -257,6 +263,7 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
   if (result.chosen_index)
     purchase.spofs = simulated_spof_names(*designs.get(*result.chosen_index)->topology);
   compute_all_costs(purchase);
+  compare_leading_designs(purchase);
   return purchase;
 }
 
@@ -275,11 +282,11 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
   add_objective_bounds(topology, 0.0, purchase.plan_settings.bounds);
   purchase.is_conclusive = true;
   purchase.chosen_or_closest_design_index = 0;
-  purchase.comparison_runs_per_design = summary.runs;
   add_input_assumptions(topology, purchase.assumptions);
-  CandidateDesign candidate{
-      .assessment = {}, .compiled = std::move(design), .was_resimulated = true};
-  candidate.assessment.runs = summary.runs;
+  CandidateDesign candidate{.assessment = {}, .compiled = std::move(design), .is_leading = true};
+  candidate.assessment.runs = purchase.plan_settings.max_runs_per_design = summary.runs;
+  candidate.cpu_per_run_s =
+      estimated_cpu_s(*candidate.compiled->system, summary) / static_cast<double>(summary.runs);
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
     // The downtime budget stands for the mean availability.
@@ -304,8 +311,6 @@ void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loade
     if (options.on_preliminary_result) options.on_preliminary_result(purchase);
   };
   deliver();
-  resimulate_leading_designs(purchase, options);
-  deliver();
   simulate_year_forecasts(purchase, options);
   find_best_design_for_one_year_horizon(purchase, loaded, options);
   deliver();
@@ -314,7 +319,6 @@ void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loade
 
 PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
                                   const PurchaseAnalysisOptions& options) {
-  const std::atomic<bool> never_interrupted = false;
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, [&](const PlanScheduler::PlanProgress& p) {
     if (!options.progress) return;
@@ -323,8 +327,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
         1.0 - static_cast<double>(p.remaining_designs) / static_cast<double>(p.total_designs));
   });
   scheduler.assess_listed_designs();
-  run_on_threads(scheduler, designs, options.threads,
-                 options.interrupted != nullptr ? *options.interrupted : never_interrupted);
+  run_scheduler(scheduler, options.workers);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
   check_choice(purchase, loaded, options);
   run_follow_up_analyses(purchase, loaded, options);

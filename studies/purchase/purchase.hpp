@@ -83,11 +83,12 @@ inline bool resizes_component_range(const FactorLevel& level) {
 std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t design);
 
 struct CandidateDesign {
-  DesignAssessment assessment;  ///< from the additional runs if `was_resimulated`
+  DesignAssessment assessment;
   std::vector<FactorSetting> factor_settings = {};
   std::shared_ptr<const CompiledDesign> compiled = {};  ///< null if the design has no runs
-  bool was_resimulated = false;                         ///< was simulated again after the plan
-  Estimate downtime_per_year_s = {};                    ///< see `reported_downtime_s`
+  double cpu_per_run_s = 0.0;                           ///< estimated
+  bool is_leading = false;            ///< the best design, or one that is paired with it
+  Estimate downtime_per_year_s = {};  ///< see `reported_downtime_s`
   LifetimeCosts costs = {};
   // The three `vs_best` estimates are this design's value minus the best design's.
   Estimate downtime_vs_best_s = {};         ///< difference per year
@@ -98,7 +99,7 @@ struct CandidateDesign {
   std::optional<Estimate> break_even_downtime_price = {};
   std::vector<YearForecast> year_forecasts =
       {};  ///< only for the best design and close alternatives
-  std::optional<LongestOutages> longest_outages = {};  ///< unset unless `was_resimulated`
+  std::optional<LongestOutages> longest_outages = {};  ///< unset unless `is_leading`
 
   bool has_estimates() const { return compiled != nullptr; }
   Verdict verdict() const { return assessment.verdict; }
@@ -175,7 +176,7 @@ struct PurchaseAnalysis {
 
   std::vector<CandidateDesign> designs;
   std::optional<std::size_t> chosen_index;
-  bool is_conclusive = false;  ///< the plan was conclusive, and no later runs contradict it
+  bool is_conclusive = false;
   /// The chosen design, or else the one closest to feasible. Nullopt if no design has estimates.
   std::optional<std::size_t> chosen_or_closest_design_index;
   std::optional<std::size_t>
@@ -193,7 +194,6 @@ struct PurchaseAnalysis {
   std::vector<std::string> spofs;               ///< of the chosen design
 
   std::uint64_t plan_run_count = 0;
-  std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
   double plan_cpu_time_s = 0.0;
 
   /// Returns the assessment of the best design that knows the most about its assumptions.
@@ -213,9 +213,8 @@ std::size_t reported_service_index(const PurchaseAnalysis& purchase, const Estim
 Estimate reported_downtime_s(const PurchaseAnalysis& purchase, const Estimates& estimates);
 
 struct PurchaseAnalysisOptions {
-  enum class Stage : unsigned char { plan, comparison, yearly_forecast, sensitivity };
-  unsigned threads = 0;                            ///< 0: one for each usable core
-  const std::atomic<bool>* interrupted = nullptr;  ///< set to true to stop with a partial result
+  enum class Stage : unsigned char { plan, yearly_forecast, sensitivity };
+  Workers workers = {};  ///< if interrupted, the result is partial
   /// Receives the completed share of a stage. Called by one thread at a time, but by any thread.
   std::function<void(Stage, double share)> progress = {};
   /// Receives the analysis so far, on the calling thread: as soon as the plan has chosen, and
@@ -233,6 +232,8 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
 
 /// Builds the analysis from the runs of the design selection alone, without simulating more.
 PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult& result);
+/// Pairs the runs of the best design with those of its closest alternatives.
+void compare_leading_designs(PurchaseAnalysis& purchase);
 /// Builds the analysis of a single design that was simulated without a plan.
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
                                              Assessment estimates, const RunsSummary& summary);
@@ -242,11 +243,9 @@ void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                   const PurchaseAnalysisOptions& options);
 /// Returns the run limit per design of a repeated selection, which nearly tied designs will reach.
 std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase);
-/// Runs the paired comparison, yearly forecast, first-year choice and sensitivity analysis.
+/// Runs the yearly forecast, first-year choice and sensitivity analysis.
 void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                             const PurchaseAnalysisOptions& options);
-/// Simulates the best design and its closest alternatives again, under common random numbers.
-void resimulate_leading_designs(PurchaseAnalysis& purchase, const PurchaseAnalysisOptions& options);
 /// Estimates the downtime of each year for the best design and its closest alternatives.
 void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisOptions& options);
 void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const LoadedStudy& loaded,

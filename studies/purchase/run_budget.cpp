@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/estimate/cpu_time.hpp"
-#include "studies/run/run_campaign.hpp"
-
 namespace nines {
 
 Campaign make_fixed_run_count_campaign(const CompiledDesign& design, std::uint64_t runs,
@@ -14,18 +11,11 @@ Campaign make_fixed_run_count_campaign(const CompiledDesign& design, std::uint64
   campaign.runs = runs;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
-  campaign.sampling = Sampling::fixed_run_count;
+  campaign.effort = Effort::fixed_runs;
   campaign.measure_options.record_each_run = false;
-  campaign.threads = options.threads;
-  campaign.interrupted = options.interrupted;
+  campaign.threads = options.workers.threads;
+  campaign.interrupted = options.workers.interrupted;
   return campaign;
-}
-
-double measure_cpu_time_per_run_s(const CompiledDesign& design,
-                                  const PurchaseAnalysisOptions& options) {
-  const CampaignOutcome pilot =
-      run_campaign(*design.system, make_fixed_run_count_campaign(design, kRunsPerBlock, options));
-  return estimated_cpu_s(*design.system, pilot.summary) / kRunsPerBlock;
 }
 
 std::uint64_t runs_within_cpu_budget(double cpu_budget_s, double cpu_time_per_run_s,

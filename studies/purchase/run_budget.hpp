@@ -5,17 +5,9 @@
 
 namespace nines {
 
-inline bool is_interrupted(const PurchaseAnalysisOptions& options) {
-  return options.interrupted != nullptr && *options.interrupted;
-}
-
 /// Returns the design's campaign with exactly `runs` plain Monte Carlo runs and no stopping rule.
 Campaign make_fixed_run_count_campaign(const CompiledDesign& design, std::uint64_t runs,
                                        const PurchaseAnalysisOptions& options);
-
-/// Simulates one pilot block of the design, and returns the estimated CPU time of one run.
-double measure_cpu_time_per_run_s(const CompiledDesign& design,
-                                  const PurchaseAnalysisOptions& options);
 
 /// Returns how many runs fit in the CPU budget, capped at `max_runs` and then rounded up to whole
 /// blocks, of which there are at least four.

@@ -37,7 +37,7 @@ class YearForecastSimulator {
         design_(*design.compiled),
         options_(options),
         year_count_(std::max(1.0, std::floor(purchase.horizon_s / kYear_s + 1e-9))),
-        cpu_time_per_run_s_(measure_cpu_time_per_run_s(design_, options)) {}
+        cpu_time_per_run_s_(design.cpu_per_run_s) {}
 
   /// Returns one entry per year, or none if interrupted or if there are too many years.
   std::vector<YearForecast> simulate_each_year(
@@ -97,10 +97,9 @@ class YearForecastSimulator {
   double confidence() const { return design_.campaign.confidence; }
   /// Returns how many runs fit the CPU budget if each lasts `horizon_multiple` times the horizon.
   std::uint64_t runs_within_budget(double horizon_multiple) const {
-    const double comparison_equivalent =
-        static_cast<double>(purchase_.comparison_runs_per_design) / std::min(1.0, horizon_multiple);
+    const auto max_runs = static_cast<double>(purchase_.plan_settings.max_runs_per_design);
     return runs_within_cpu_budget(kYearForecastCpuBudget_s, cpu_time_per_run_s_ * horizon_multiple,
-                                  std::min(kMaxForecastRuns, comparison_equivalent));
+                                  std::min(kMaxForecastRuns, max_runs));
   }
 
   Estimate estimate_mean_downtime(const std::vector<double>& downtime_s) const {
@@ -195,7 +194,7 @@ LongOutageRisk forecast_years_and_outage_risk(const PurchaseAnalysis& purchase,
 }  // namespace
 
 void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisOptions& options) {
-  if (!purchase.chosen_or_closest_design_index || is_interrupted(options) ||
+  if (!purchase.chosen_or_closest_design_index || options.workers.is_interrupted() ||
       purchase.horizon_s < kYear_s - 1.0)
     return;
   purchase.long_outage_risk = forecast_years_and_outage_risk(

@@ -22,9 +22,9 @@
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/run/simulate.hpp"
+#include "studies/run/solved_design.hpp"
 #include "studies/study/definition/factor.hpp"
 #include "studies/study/definition/plain_numbers.hpp"
-#include "studies/study/solved_design.hpp"
 #include "studies/study/store/store.hpp"
 #include "studies/study/study_identity.hpp"
 #include "studies/version/version.hpp"
@@ -341,8 +341,6 @@ class PyTopology {
                 const py::object& confidence, unsigned threads, bool steady_state, bool outcomes,
                 const py::object& precision, const std::string& precision_of) const {
     Campaign campaign = default_campaign(topology());
-    campaign.sampling = runs || outcomes ? Sampling::fixed_run_count : Sampling::as_needed;
-    campaign.runs = runs.value_or(campaign.runs);
     if (!precision.is_none()) {
       campaign.precision = to_si_value(precision, Dimension::fraction, "precision");
       campaign.precision_measure = resolve_measure_key(precision_of);
@@ -350,11 +348,11 @@ class PyTopology {
         throw std::invalid_argument("precision must be between 0 and 1, such as 0.05 for ±5 %");
       if (campaign.precision_measure.empty())
         throw std::invalid_argument(fmt::format("there is no measure '{}'", precision_of));
-      if (!runs) campaign.sampling = Sampling::with_rare_events;
-      campaign.runs = runs.value_or(kMaxRuns);
     } else if (precision_of != campaign.precision_measure) {
       throw std::invalid_argument("precision_of has no effect without precision");
     }
+    choose_effort(campaign, runs);
+    if (outcomes) campaign.effort = Effort::fixed_runs;
     if (steady_state) use_steady_state(campaign);
     if (!horizon.is_none())
       campaign.horizon_s = to_si_value(horizon, Dimension::duration, "horizon");

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <stdexcept>
 
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/estimate/work_budgets.hpp"
+#include "studies/run/assumption_check.hpp"
 #include "studies/run/parallel_tasks.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/study/design_cache.hpp"
@@ -45,20 +47,21 @@ std::set<VariantId> variants_of(const std::vector<VariantPair>& pairs) {
 
 ChangeTrials::ChangeTrials(const ImportResult& imported, const ReviewOptions& options,
                            const OnReviewProgress& on_progress)
-    : imported_(imported), options_(options) {
+    : imported_(imported), options_(options), on_progress_(on_progress) {
   Variant& original = variants_.emplace_back();
   load_variant(original);
   if (!original.topology) throw std::invalid_argument(original.error);
   for (const TopologyService& service : original.topology->services)
     entry_names_.push_back(service.name);
-  Campaign campaign = default_campaign(*original.topology);
+  Campaign& campaign = campaign_ = default_campaign(*original.topology);
   campaign.measure_options = {};
   if (options.steady_state) use_steady_state(campaign);
+  campaign.horizon_s = options.horizon_s.value_or(campaign.horizon_s);
   campaign.runs = kReviewPilotRuns;
   campaign.seed = options.seed;
-  campaign.threads = options.threads;
+  campaign.threads = options.workers.threads;
   campaign.confidence = options.confidence;
-  campaign.interrupted = options.interrupted;
+  campaign.interrupted = options.workers.interrupted;
   const System& system = original.topology->system();
   const double run_s = estimated_cpu_s(system, run_campaign(system, campaign)) / kReviewPilotRuns;
   const auto count =
@@ -67,20 +70,16 @@ ChangeTrials::ChangeTrials(const ImportResult& imported, const ReviewOptions& op
                                           kReviewCpuBudget_s, kLargeReviewCpuBudget_s);
   // All variants get rare-event sampling or none does, so that their figures are comparable.
   cpu_to_plan_s_ = kCpuToPlanRareEvents_s + kRunsAsCostlyAsPlanning * run_s;
-  campaign.sampling = count * cpu_to_plan_s_ < kMaxBudgetShareOfPlanning * budget_s_
-                          ? Sampling::as_needed
-                          : Sampling::plain_as_needed;
-  campaign.rare_event_blocks = kFirstRareEventBlocks;
-  campaign.has_brief_rare_event_sampling = true;
-  VariantRunner::Options settings{.detail = EstimateDetail::with_causes};
-  std::uint32_t& step = settings.runs_per_replication;
+  campaign.effort =
+      count * cpu_to_plan_s_ < kMaxBudgetShareOfPlanning * budget_s_ || options.precision
+          ? Effort::screening
+          : Effort::plain_runs;
+  campaign.runs = kMaxRuns;
+  std::uint32_t& step = runs_per_block_;
   while (step > 1 && step * run_s > std::min(kMaxCpuPerReplication_s, budget_s_)) step /= 2;
   first_runs_ = static_cast<std::uint64_t>(std::clamp<double>(
       0.5 * budget_s_ / (count * run_s), kReviewPilotRuns, kFirstReplications * step));
-  if (on_progress)
-    settings.progress = [&](double) { on_progress(std::min(1.0, total_cpu_s() / budget_s_)); };
-  runner_.emplace(campaign, settings);
-  add_to_runner(original);
+  add_driver(original);
 }
 
 void ChangeTrials::load_variant(Variant& variant) const {
@@ -97,10 +96,55 @@ void ChangeTrials::load_variant(Variant& variant) const {
   if (variant.error.empty()) variant.topology = loaded.topology;
 }
 
-void ChangeTrials::add_to_runner(Variant& variant) {
+void ChangeTrials::add_driver(Variant& variant) const {
   if (!variant.topology) return;
-  variant.id = runner_->add(
-      {"", &variant.topology->system(), variant.topology.get(), !imported_.topology_folder});
+  const System& system = variant.topology->system();
+  const auto design = std::make_shared<CompiledDesign>(
+      CompiledDesign{variant.topology,
+                     {variant.topology, &system},
+                     campaign_,
+                     check_campaign_and_find_warm_up(system, campaign_),
+                     {kMaxRuns, runs_per_block_}});
+  // Only the original gets typical values, from as many runs as every variant begins with.
+  design->pairing = {&variant == &variants_.front() ? first_runs_ : kMaxRuns, kNever};
+  variant.driver = std::make_unique<DesignDriver>(design, DesignDriver::Replication::of_block);
+  variant.driver->prefer_rare_event_blocks();
+}
+
+void ChangeTrials::simulate(const std::set<VariantId>& ids) {
+  std::vector<DesignDriver*> drivers;
+  for (const VariantId id : ids) {
+    if (!variants_[id].driver->has_pending_blocks()) continue;
+    drivers.push_back(variants_[id].driver.get());
+    variants_[id].assessment.reset();
+  }
+  // A thread keeps the simulators of only a few designs.
+  const std::size_t together = options_.workers.thread_count();
+  for (std::size_t first = 0; first < drivers.size(); first += together) {
+    const auto group =
+        std::span(drivers).subspan(first, std::min(together, drivers.size() - first));
+    run_drivers({group.begin(), group.end()}, options_.workers, [&] {
+      if (on_progress_) on_progress_(std::min(1.0, total_cpu_s() / budget_s_));
+    });
+  }
+}
+
+const Assessment& ChangeTrials::assessment(VariantId id) const {
+  const Variant& variant = variants_[id];
+  if (!variant.assessment) {
+    variant.assessment =
+        std::make_unique<Assessment>(variant.driver->assessment(EstimateDetail::with_causes));
+  }
+  return *variant.assessment;
+}
+
+Assessment ChangeTrials::assess_original_with_typical_values() {
+  DesignDriver& driver = *variants_[kOriginalVariant].driver;
+  driver.request_typical_runs();
+  simulate({kOriginalVariant});
+  Assessment checked = assessment(kOriginalVariant);
+  name_assumptions_that_matter(driver, options_.workers, checked);
+  return checked;
 }
 
 std::vector<VariantId> ChangeTrials::load(const std::vector<ChangeIds>& change_sets) {
@@ -114,9 +158,9 @@ std::vector<VariantId> ChangeTrials::load(const std::vector<ChangeIds>& change_s
     if (known == variants_.end()) variants_.push_back({.change_ids = changes});
   }
   run_parallel_tasks(
-      variants_.size() - first_new, options_.threads, options_.interrupted,
+      variants_.size() - first_new, options_.workers.threads, options_.workers.interrupted,
       [&](std::size_t i, const std::atomic<bool>&) { load_variant(variants_[first_new + i]); });
-  for (VariantId id = first_new; id < variants_.size(); ++id) add_to_runner(variants_[id]);
+  for (VariantId id = first_new; id < variants_.size(); ++id) add_driver(variants_[id]);
   return ids;
 }
 
@@ -137,24 +181,23 @@ void ChangeTrials::measure(std::vector<VariantPair> pairs, RefinementGoal goal,
       return is_precise(pair, goal);
     });
   } while (!pairs.empty() && !is_interrupted() &&
-           refine(variants_of(pairs), cpu_limit_s - total_cpu_s()));
+           refine(variants_of(pairs), options_.precision ? kNever : cpu_limit_s - total_cpu_s()));
 }
 
-/// Simulates one variant at a time, so that each thread holds only one simulator.
 void ChangeTrials::extend(const std::set<VariantId>& ids, std::uint64_t total_runs) {
-  std::vector<VariantRunner::Id> unsampled;
   for (const VariantId id : ids) {
-    if (is_interrupted()) return;
-    if (runs(id) == 0) unsampled.push_back(variants_[id].id);
-    runner_->extend_plain_runs({variants_[id].id}, total_runs);
+    DesignDriver& driver = *variants_[id].driver;
+    driver.request_plain_runs(total_runs);
+    if (samples_rare_events(campaign_.effort) && !driver.has_requested_rare_events())
+      driver.request_rare_event_blocks(kFirstRareEventBlocks, kRareEventCpuBudget_s);
   }
-  runner_->extend_rare_event_sampling(unsampled);
+  simulate(ids);
 }
 
 /// Doubles the branches where estimates rest on them and they have had less CPU time, or else the
 /// plain runs. Returns false if too little time is left.
 bool ChangeTrials::refine(const std::set<VariantId>& ids, double cpu_left_s) {
-  std::vector<VariantRunner::Id> in_need_of_branches;
+  std::set<VariantId> in_need_of_branches;
   double plain_s = 0.0;
   double rare_s = 0.0;
   for (const VariantId id : ids) {
@@ -162,19 +205,22 @@ bool ChangeTrials::refine(const std::set<VariantId>& ids, double cpu_left_s) {
     plain_s += own_s;
     if (outcome(id).rare_event_summary && rare_event_cpu_s(outcome(id)) < own_s &&
         (uses_rare_event_sampling(assessment(id)) || may_lack_rare_causes(assessment(id)))) {
-      in_need_of_branches.push_back(variants_[id].id);
+      in_need_of_branches.insert(id);
       rare_s += rare_event_cpu_s(outcome(id));
     }
   }
   if (rare_s > 0 && rare_s < cpu_left_s) {
-    runner_->extend_rare_event_sampling(in_need_of_branches);
+    for (const VariantId id : in_need_of_branches)
+      variants_[id].driver->request_rare_event_blocks(2 * outcome(id).rare_event_blocks);
+    simulate(in_need_of_branches);
     return true;
   }
   const double growth = std::min(2.0, 1.0 + cpu_left_s / plain_s);
   const std::uint64_t so_far = runs(*ids.begin());
-  if (growth < 1.2 || so_far >= kMaxRunsOfVariant) return false;
-  extend(ids, std::min(kMaxRunsOfVariant, static_cast<std::uint64_t>(
-                                              std::ceil(growth * static_cast<double>(so_far)))));
+  const std::uint64_t max_runs = options_.precision ? kMaxRuns : kMaxRunsOfVariant;
+  if (growth < 1.2 || so_far >= max_runs) return false;
+  extend(ids, std::min(max_runs, static_cast<std::uint64_t>(
+                                     std::ceil(growth * static_cast<double>(so_far)))));
   return true;
 }
 
@@ -182,8 +228,12 @@ Savings ChangeTrials::estimate_savings(VariantPair pair) const {
   // An import follows writes only where they can be lost, so a change may remove the measure.
   Savings saved{std::vector<Estimate>(entry_names_.size()),
                 lost_writes(pair.before).value_or(Estimate{0.0, 0.0, 0.0})};
-  for (const DesignDifference& d :
-       runner_->differences(variants_[pair.before].id, variants_[pair.after].id)) {
+  const auto view_of = [&](VariantId id) {
+    return DesignResultView{topology(id).system(), assessment(id),
+                            variants_[id].driver->block_means(), !imported_.topology_folder};
+  };
+  for (const DesignDifference& d : compute_measure_differences(
+           view_of(pair.before), view_of(pair.after), campaign_.confidence)) {
     const Estimate gain = map_decreasing(d.difference, [](double x) { return 0.0 - x; });
     if (d.measure == ComparedMeasure::lost_writes_per_year) saved.lost_writes = gain;
     const auto entry =
@@ -198,14 +248,16 @@ bool ChangeTrials::is_precise(VariantPair pair, RefinementGoal goal) const {
   const auto is_within = [](const Estimate& e, double share, double least) {
     return 0.5 * (e.high - e.low) <= std::max(least, share * std::fabs(e.value));
   };
+  const double scale = options_.precision.value_or(kPreciseShareOfFigure) / kPreciseShareOfFigure;
   const bool is_of_totals = goal == RefinementGoal::totals;
   const Savings& saved = savings_.at(pair);
   for (std::size_t entry = 0; entry < entry_names_.size(); ++entry) {
-    const double least_s = std::max(
-        kPreciseHalfWidth_s, kPreciseShareOfOriginal * failed_s(kOriginalVariant, entry).value);
+    const double least_s =
+        scale * std::max(kPreciseHalfWidth_s,
+                         kPreciseShareOfOriginal * failed_s(kOriginalVariant, entry).value);
     for (const VariantId id : {pair.before, pair.after}) {
       if (!is_within(is_of_totals ? failed_s(id, entry) : saved.failed_s[entry],
-                     kPreciseShareOfFigure, least_s))
+                     scale * kPreciseShareOfFigure, least_s))
         return false;
     }
   }
@@ -230,7 +282,7 @@ double ChangeTrials::total_cpu_s() const {
   for (VariantId id = 0; id < variants_.size(); ++id) {
     if (runs(id) == 0) continue;
     total_s += estimated_cpu_s(topology(id).system(), outcome(id)) +
-               (outcome(id).branch_plan ? cpu_to_plan_s_ : 0.0);
+               (variants_[id].driver->has_requested_rare_events() ? cpu_to_plan_s_ : 0.0);
   }
   return total_s;
 }

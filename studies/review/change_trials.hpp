@@ -1,12 +1,11 @@
-// Loads a configuration with different sets of changes, and decides how much a `VariantRunner`
-// simulates each: enough for whole minutes or a few percent, as far as a budget allows.
+// Loads a configuration with different sets of changes, and decides how much to
+// simulate each: enough for whole minutes or a few percent, as far as a budget allows.
 #pragma once
 
 #include <map>
 #include <set>
 
 #include "studies/review/review.hpp"
-#include "studies/run/variant_runner.hpp"
 
 namespace nines {
 
@@ -42,7 +41,7 @@ class ChangeTrials {
   /// `cpu_limit_s`, or the review is interrupted.
   void measure(std::vector<VariantPair> pairs, RefinementGoal goal, double cpu_limit_s);
 
-  bool is_interrupted() const { return options_.interrupted != nullptr && *options_.interrupted; }
+  bool is_interrupted() const { return options_.workers.is_interrupted(); }
   const std::vector<std::string>& entry_names() const { return entry_names_; }
   /// Returns why the variant is invalid, or an empty string.
   const std::string& error(VariantId id) const { return variants_[id].error; }
@@ -56,7 +55,8 @@ class ChangeTrials {
   }
 
   // These need a variant that is measured.
-  const Assessment& assessment(VariantId id) const { return runner_->assessment(variants_[id].id); }
+  const Assessment& assessment(VariantId id) const;
+  Assessment assess_original_with_typical_values();
   const ServiceEstimates& service(VariantId id, std::size_t entry) const;
   Estimate failed_s(VariantId id, std::size_t entry) const;
   std::optional<Estimate> lost_writes(VariantId id) const {
@@ -72,12 +72,14 @@ class ChangeTrials {
     ChangeIds change_ids = {};
     LazilyCompiledTopologyPtr topology = {};  ///< null if invalid, or if loading was interrupted
     std::string error = {};
-    VariantRunner::Id id = 0;
+    std::unique_ptr<DesignDriver> driver = {};            ///< null without a topology
+    mutable std::unique_ptr<Assessment> assessment = {};  ///< of all blocks so far, once needed
   };
 
-  const CampaignOutcome& outcome(VariantId id) const { return runner_->outcome(variants_[id].id); }
+  const CampaignOutcome& outcome(VariantId id) const { return variants_[id].driver->outcome(); }
   void load_variant(Variant& variant) const;
-  void add_to_runner(Variant& variant);
+  void add_driver(Variant& variant) const;
+  void simulate(const std::set<VariantId>& ids);
   void extend(const std::set<VariantId>& ids, std::uint64_t total_runs);
   bool refine(const std::set<VariantId>& ids, double cpu_left_s);
   Savings estimate_savings(VariantPair pair) const;
@@ -87,7 +89,9 @@ class ChangeTrials {
   const ReviewOptions& options_;
   std::vector<std::string> entry_names_;
   std::vector<Variant> variants_;
-  std::optional<VariantRunner> runner_;
+  const OnReviewProgress& on_progress_;
+  Campaign campaign_;
+  std::uint32_t runs_per_block_ = kRunsPerBlock;
   std::map<VariantPair, Savings> savings_;
   double budget_s_ = 0.0;
   double cpu_to_plan_s_ = 0.0;  ///< the rare-event sampling of one variant

@@ -64,16 +64,16 @@ std::vector<MissedIncident> find_incident_fixes(const ChangeTrials& trials,
       std::ranges::none_of(original.system().groups, may_destroy_data))
     return {};
   const std::atomic<bool> never_interrupted = false;
-  const MissedEvents before =
-      try_events_of(original, options.seed,
-                    options.interrupted != nullptr ? *options.interrupted : never_interrupted);
+  const MissedEvents before = try_events_of(
+      original, options.seed,
+      options.workers.interrupted != nullptr ? *options.workers.interrupted : never_interrupted);
   std::vector<MissedIncident> missed;
   for (const EventVerdict& miss : before) {
     if (miss.status == Verdict::missed) missed.push_back({miss});
   }
   if (missed.empty()) return missed;
   std::vector<MissedEvents> after(changes.size());
-  if (!run_parallel_tasks(changes.size(), options.threads, options.interrupted,
+  if (!run_parallel_tasks(changes.size(), options.workers.threads, options.workers.interrupted,
                           [&](std::size_t i, const std::atomic<bool>& cancelled) {
                             after[i] = try_events_of(trials.topology(changes[i].variant),
                                                      options.seed, cancelled);

@@ -75,7 +75,9 @@ class Reviewer {
     if (review.is_complete) review.rate_reversal = check_first_advice();
     if (review.is_complete && imported_.topology_folder)
       review.missed_incidents = find_incident_fixes(trials_, valid_single_changes(), options_);
-    review.original = trials_.assessment(kOriginalVariant);
+    review.original = review.is_complete && imported_.topology_folder
+                          ? trials_.assess_original_with_typical_values()
+                          : trials_.assessment(kOriginalVariant);
     review.lost_writes = total_lost_writes(review.original);
     return review;
   }
@@ -345,7 +347,7 @@ class Reviewer {
     Review review{.options = options_,
                   .simulated_years = trials_.runs(kOriginalVariant),
                   .is_complete = !trials_.is_interrupted()};
-    review.options.interrupted = nullptr;
+    review.options.workers = {};
 
     std::vector<Estimate> failed_s;
     if (trials_.is_measured(kOriginalVariant)) {

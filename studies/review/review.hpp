@@ -6,7 +6,6 @@
 // as many: the share of failed requests times a year.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -14,6 +13,7 @@
 #include <vector>
 
 #include "studies/assessment/assessment.hpp"
+#include "studies/run/runner.hpp"
 #include "topologies/editing/what_if.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
@@ -22,12 +22,14 @@ namespace nines {
 struct ReviewOptions {
   WhatIf what_if = {};  ///< applied to the topology with and without each change
   std::uint64_t seed = 1;
-  unsigned threads = 0;  ///< 0: all usable cores; the result does not depend on it
   double confidence = 0.95;
   /// Multiplies the limit on simulated events. Four times the effort halves the wide intervals.
   double effort = 1.0;
   bool steady_state = false;
-  const std::atomic<bool>* interrupted = nullptr;  ///< stops the review at once; may be null
+  std::optional<double> horizon_s = {};  ///< nullopt: as for `nines run`
+  /// If set, it replaces the default of 4 % of each saving, and there is no limit on the work.
+  std::optional<double> precision = {};
+  Workers workers = {};
 };
 
 /// A place where requests come in: a service of the topology.
@@ -108,8 +110,8 @@ struct Review {
   std::vector<ReviewedDataChange> data_changes = {};
   std::vector<MissedIncident> missed_incidents = {};  ///< worst first; only for a topology
   std::optional<RateReversal> rate_reversal = {};
-  Assessment original = {};           ///< of the files as they are; its assumptions are not checked
-  ReviewOptions options = {};         ///< without `interrupted`
+  Assessment original = {};           ///< of the files as they are
+  ReviewOptions options = {};         ///< without `workers`
   std::uint64_t simulated_years = 0;  ///< of the files as they are
   bool is_complete = true;            ///< false if interrupted
 };

@@ -10,12 +10,11 @@
 #include "engine/base/lists.hpp"
 #include "studies/assessment/typical_values.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/stopping.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::uint64_t kMinTypicalRuns = 16;
-constexpr std::uint64_t kMaxTypicalRuns = 10'000;
 /// An idealisation with a smaller share of the growth is not named, nor is an entry with a smaller
 /// share of what the first entry of its idealisation hides.
 constexpr double kMinShareOfGrowth = 0.1;
@@ -67,25 +66,38 @@ using AssumptionSet = std::vector<std::size_t>;
 /// Repeats the same plain runs with the typical values of different assumptions.
 class TypicalRuns {
  public:
-  TypicalRuns(const Topology& topology, const std::vector<Assumption>& assumptions,
-              const Campaign& campaign)
-      : topology_(topology), assumptions_(assumptions), campaign_(campaign) {}
+  /// `all` are the assumptions whose typical values the driver has used.
+  TypicalRuns(const DesignDriver& driver, const std::vector<Assumption>& assumptions,
+              const AssumptionSet& all, Campaign campaign)
+      : topology_(*driver.design().topology),
+        assumptions_(assumptions),
+        campaign_(std::move(campaign)) {
+    const CompiledDesign& design = driver.design();
+    campaign_.effort = Effort::fixed_runs;
+    campaign_.runs = driver.paired_runs()->runs;
+    estimates_[{}] = interim_estimates(*design.system, campaign_, *driver.paired_runs(),
+                                       EstimateDetail::with_causes);
+    const DesignPtr typical = with_typical_values(design);
+    if (typical->campaign.measure_options.only_totals) {
+      estimates_with(all);
+    } else {
+      estimates_[all] = interim_estimates(*typical->system, campaign_, *driver.typical_runs(),
+                                          EstimateDetail::with_causes);
+    }
+    campaign_.measure_options.only_totals = true;  // the other sets need no causes
+  }
 
   Topology topology_with(const AssumptionSet& set) const {
     std::vector<Assumption> chosen;
     for (const std::size_t a : set) chosen.push_back(assumptions_[a]);
     return with_typical_values(topology_, chosen);
   }
-  std::uint64_t runs() const { return campaign_.runs; }
 
-  /// Returns nullopt if the runs were stopped. The first call decides how many runs there are, and
-  /// only its estimates have causes.
+  /// Returns nullopt if the runs were stopped.
   std::optional<PairedEstimates> pair(const AssumptionSet& set) {
     const Estimates* const typical = estimates_with(set);
-    const Estimates* const as_written = typical != nullptr ? estimates_with({}) : nullptr;
-    campaign_.measure_options.only_totals = true;
-    if (as_written == nullptr) return std::nullopt;
-    return PairedEstimates{*as_written, *typical};
+    if (typical == nullptr) return std::nullopt;
+    return PairedEstimates{estimates_.at({}), *typical};
   }
 
   /// Returns the assumptions in `all` that cause the growth of a harm; all of them if the runs
@@ -129,11 +141,8 @@ class TypicalRuns {
     if (*campaign_.interrupted) return nullptr;
     const Topology typical = topology_with(set);
     const auto system = compile(typical, campaign_.distribution_form);
-    const CampaignOutcome outcome = run_campaign(*system, campaign_);
-    const RunsSummary& summary = outcome.summary;
-    if (estimates_.empty() && summary.runs > 0) campaign_.runs = summary.runs;
-    campaign_.time_limit_s.reset();
-    if (summary.runs != campaign_.runs) return nullptr;
+    const CampaignOutcome outcome = run_campaign(*system, campaign_, {}, &typical);
+    if (outcome.summary.runs != campaign_.runs) return nullptr;
     const EstimateDetail detail =
         campaign_.measure_options.only_totals ? EstimateDetail::means : EstimateDetail::with_causes;
     return &(estimates_[set] = interim_estimates(*system, campaign_, outcome, detail));
@@ -152,17 +161,6 @@ class TypicalRuns {
   Campaign campaign_;
   std::map<AssumptionSet, Estimates> estimates_;
 };
-
-Campaign paired_campaign(Campaign campaign, std::uint64_t plain_runs) {
-  // The pair should take no longer than the few runs of a flapping model did.
-  const std::uint64_t affordable_runs =
-      campaign.sampling == Sampling::as_needed ? (plain_runs + 1) / 2 : plain_runs;
-  campaign.runs =
-      std::clamp(plain_runs / 4, std::min(affordable_runs, kMinTypicalRuns), kMaxTypicalRuns);
-  campaign.sampling = Sampling::fixed_run_count;
-  if (campaign.time_limit_s) *campaign.time_limit_s /= 8;  // several sets are simulated
-  return campaign;
-}
 
 /// Marks the assumptions behind each kind of harm, and sorts them by their effect on downtime.
 /// Returns those behind a notable growth.
@@ -204,11 +202,10 @@ AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
 
 /// Returns what a default run of `typical` gives, or nullopt if it is stopped.
 std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campaign campaign) {
-  campaign.sampling = Sampling::as_needed;
-  campaign.runs = kMaxTypicalRuns;
+  campaign.effort = Effort::standard;
+  campaign.runs = kMaxInitialPlainRuns;
   campaign.rare_event_blocks = 0;
   campaign.measure_options.objectives = {};  // only figures are needed
-  campaign.time_limit_s.reset();
   const auto system = compile(typical, campaign.distribution_form);
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &typical);
   if (outcome.stop_reason == StopReason::interrupt) return std::nullopt;
@@ -217,24 +214,27 @@ std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campai
 
 }  // namespace
 
-void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_t plain_runs,
-                       Assessment& estimates) {
+void name_assumptions_that_matter(const DesignDriver& driver, const Workers& workers,
+                                  Assessment& estimates) {
+  if (driver.typical_runs() == nullptr || workers.is_interrupted()) return;
+  const Topology& topology = *driver.design().topology;
   AssumptionEffects& effects = estimates.assumption_effects;
   // A copy, because `mark_causes` reorders them.
   const std::vector<Assumption> assumptions(effects.assumptions.begin(), effects.assumptions.end());
-  if (plain_runs == 0 || !any_has_typical_values(assumptions)) return;
-  const CancellationWatchdog deadline(campaign.interrupted, campaign.time_limit_s);
+  const CancellationWatchdog deadline(workers.interrupted, workers.time_limit_s);
+  Campaign campaign = driver.design().campaign;
+  campaign.threads = workers.threads;
+  campaign.block_source = workers.source;
   campaign.interrupted = &deadline.cancelled();
+  campaign.known_warm_up = driver.design().warm_up;
+  campaign.time_limit_s.reset();
   campaign.precision.reset();
   campaign.measure_options.record_each_run = false;
   AssumptionSet measured;
   for (std::size_t a = 0; a < assumptions.size(); ++a) {
     if (assumptions[a].has_typical_values()) measured.push_back(a);
   }
-  TypicalRuns runs(topology, assumptions, paired_campaign(campaign, plain_runs));
-  const std::optional<PairedEstimates> pair = runs.pair(measured);
-  if (!pair) return;
-  add_typical_values(topology, *pair, runs.runs(), estimates);
+  TypicalRuns runs(driver, assumptions, measured, campaign);
   effects.quoted_services.clear();
   const AssumptionSet quoted = mark_causes(runs, measured, effects);
   if (quoted.empty()) return;
@@ -246,8 +246,9 @@ void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_
     return assumptions[a].idealisation->harm == HiddenHarm::failures;
   });
   if (!adds_failures && is_growth_precise(effects.quoted_services, *named)) return;
+  const std::uint64_t plain_runs = driver.summary().runs;
   const bool needs_rare_events =
-      samples_rare_events(campaign.sampling) || plain_runs > kMaxTypicalRuns;
+      samples_rare_events(campaign.effort) || plain_runs > kMaxInitialPlainRuns;
   if (!needs_rare_events || plain_runs <= kRunsPerBlock) return;
   if (const auto typical = estimate_by_default_run(runs.topology_with(quoted), campaign))
     effects.quoted_services = typical_figures(topology, estimates, {estimates, *typical});

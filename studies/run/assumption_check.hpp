@@ -1,18 +1,14 @@
-// Measures what the ideal defaults of a topology hide, by simulating it with typical values.
+// Finds which ideal defaults of a topology hide the harm that typical values show.
 #pragma once
 
-#include "studies/assessment/assessment.hpp"
+#include "studies/run/runner.hpp"
 
 namespace nines {
 
-/// Measures `estimates.assumption_effects`, and the objectives with typical values. `estimates`
-/// must come from `plain_runs` runs of `campaign`, with or without rare-event sampling.
-///
-/// A quarter of those runs is repeated with and without the typical values, on the same random
-/// failures. Their difference is added to `estimates`, so that rare causes stay in both figures.
-/// Further runs find the assumptions behind a notable growth, and the figures with their typical
-/// values alone. All this ends within the campaign's time limit.
-void check_assumptions(const Topology& topology, Campaign campaign, std::uint64_t plain_runs,
-                       Assessment& estimates);
+/// Repeats the driver's paired runs with the typical values of some assumptions at a time. Marks
+/// those behind a notable growth in `assessment`, which must be the driver's, and adds the figures
+/// with their typical values alone. Does nothing unless the driver has its typical runs.
+void name_assumptions_that_matter(const DesignDriver& driver, const Workers& workers,
+                                  Assessment& assessment);
 
 }  // namespace nines

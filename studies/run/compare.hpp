@@ -39,6 +39,7 @@ class BlockMeanSeries {
   void add_plain_block(const System& system, const RunsSummary& block);
   /// Adds a block of rare-event sampling, whose runs repeat the plain block with the same number.
   void add_rare_event_block(const System& system, const RunsSummary& block);
+  void drop_rare_event_blocks() { rare_event_means_.clear(); }
   /// Makes `rare_event_or_plain_means` return the blocks of rare-event sampling once there are any.
   void prefer_rare_event_blocks() { prefers_rare_event_blocks_ = true; }
   bool uses_rare_event_blocks() const {
@@ -115,10 +116,7 @@ struct DesignToCompare {
   /// Between imports without objectives, less than a minute a year is no regression.
   bool is_imported = false;
   std::vector<std::string> accepted_findings = {};  ///< a check does not wait for these
-  bool needs_incidents = false;        ///< if set in the first design, all get a table of incidents
   bool judges_own_objectives = false;  ///< those of `topology` replace those of the campaign
-
-  Campaign with_own_objectives(Campaign campaign) const;
 };
 
 struct DesignResultView {
@@ -144,25 +142,16 @@ std::vector<DesignDifference> compute_measure_differences(const DesignResultView
                                                           const DesignResultView& alternative,
                                                           double confidence);
 
-/// Lowers `campaign.runs` until the plain runs of all designs fit in `budget_s` of estimated CPU
-/// time, but not below one block. Returns the `runs_per_replication` that these runs need for a
-/// paired interval, and turns off rare-event sampling if that is less than a block.
-std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
-                                           double budget_s, Campaign& campaign);
-
-/// Simulates all designs with the same seed, so that components with the same name get the same
-/// random numbers. Designs alternate block by block, so after an interrupt all have equally many
-/// runs, possibly none. Confidence intervals are paired-t intervals with blocks as replications
-/// (Law, "Simulation Modeling and Analysis", 2015, section 10.2.1). Rare-event sampling then checks
-/// each design, if the campaign allows it.
+/// Simulates each design as `simulate` does. All have the same seed, so components with the same
+/// name get the same random numbers. Confidence intervals are paired-t intervals with blocks as
+/// replications (Law, "Simulation Modeling and Analysis", 2015, section 10.2.1). So a fixed number
+/// of runs is rounded up to whole blocks, and a slow design gets at least `kRunsPerBlock` runs.
+/// After an interrupt, a design may have none.
 ///
-/// `campaign` must have no precision; its runs are rounded up to whole blocks. `progress` receives
-/// the fraction of the runs that are done. `runs_per_replication` must divide a block, and may be
-/// smaller only without rare-event sampling. With a `margin`, sampling continues until
-/// `judge_regression` decides, for up to a minute of estimated CPU time.
+/// `progress` receives the fraction of the plain runs that are done. With a `margin`, sampling
+/// continues until `judge_regression` decides, for up to a minute of estimated CPU time.
 Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
                            const std::function<void(double share)>& progress = {},
-                           std::uint32_t runs_per_replication = kRunsPerBlock,
                            std::optional<double> margin = {});
 
 }  // namespace nines

@@ -1,7 +1,7 @@
 // Decides how much to simulate the designs of a comparison, and judges regressions.
 #include <algorithm>
+#include <deque>
 
-#include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/data_loss.hpp"
@@ -9,8 +9,7 @@
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/run/lifetime_runs.hpp"
-#include "studies/run/run_campaign.hpp"
-#include "studies/run/variant_runner.hpp"
+#include "studies/run/stopping.hpp"
 
 namespace nines {
 namespace {
@@ -41,40 +40,99 @@ void allow_for_restores(const IncidentChanges::Restores& restores, const Service
   }
 }
 
+CompiledDesign compile_compared_design(const DesignToCompare& design, Campaign campaign) {
+  if (design.judges_own_objectives) {
+    Objectives& objectives = campaign.measure_options.objectives = design.topology->objectives;
+    // A run that is shorter than a window of the SLO cannot judge it.
+    if (objectives.window_s > campaign.horizon_s) objectives = {};
+  }
+  if (campaign.effort == Effort::fixed_runs)
+    campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
+  CompiledDesign compiled = compile_design(*design.system, design.topology, campaign);
+  compiled.layout.planned_runs =
+      std::max<std::uint64_t>(compiled.layout.planned_runs, kRunsPerBlock);
+  return compiled;
+}
+
 class ComparisonSchedule {
  public:
   ComparisonSchedule(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
-                     const std::function<void(double share)>& progress,
-                     std::uint32_t runs_per_replication)
-      : inputs_(designs),
-        runner_(campaign, {.runs_per_replication = runs_per_replication, .progress = progress}) {
-    for (const DesignToCompare& design : designs) ids_.push_back(runner_.add(design));
-    const auto has_incidents_to_compare = [&](const DesignToCompare& design) {
-      return wants_event_trials(design.with_own_objectives(campaign)) ||
-             std::ranges::any_of(design.system->groups, may_destroy_data);
-    };
-    tries_events_ =
-        designs.front().needs_incidents ||
-        (campaign.checks_assumptions && std::ranges::any_of(designs, has_incidents_to_compare));
+                     const std::function<void(double share)>& progress)
+      : inputs_(designs), campaign_(campaign), progress_(progress) {
+    std::vector<CompiledDesign> compiled;
+    std::uint32_t runs_per_block = kRunsPerBlock;
+    bool has_few_runs = false;
+    for (const DesignToCompare& design : designs) {
+      const CompiledDesign& added =
+          compiled.emplace_back(compile_compared_design(design, campaign));
+      runs_per_block = std::min(runs_per_block, added.layout.runs_per_block);
+      // Leave room for replications in which the designs do not differ.
+      has_few_runs |= 2 * kMinBlocksForPairedInterval * kRunsPerBlock * added.cpu_per_run_s >
+                      kInitialPlainCpuBudget_s;
+    }
+    for (CompiledDesign& design : compiled) {
+      if (has_few_runs) design.layout.runs_per_block = runs_per_block;
+      all_.push_back(&drivers_.emplace_back(std::make_shared<CompiledDesign>(design),
+                                            has_few_runs ? DesignDriver::Replication::of_block
+                                                         : DesignDriver::Replication::of_64_runs));
+    }
   }
 
-  Comparison run(std::uint64_t runs, std::optional<double> margin) {
-    runner_.extend_plain_runs(ids_, (runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock);
-    if (!margin || !are_all_differences_negligible()) runner_.extend_rare_event_sampling(ids_);
-    if (tries_events_) runner_.add_event_trials(ids_);
-    update_estimates();
-    while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) update_estimates();
+  Comparison run(std::optional<double> margin) {
+    if (!margin || !are_all_differences_negligible()) {
+      for (DesignDriver& driver : drivers_) driver.follow_stopping_rules();
+    }
+    if (campaign_.checks_assumptions) request_caveats();
+    simulate();
+    while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) simulate();
+    for (DesignDriver& driver : drivers_) driver.request_rare_cause_check();
+    if (std::ranges::any_of(drivers_, &DesignDriver::has_pending_blocks)) simulate();
     use_same_rate_basis(designs_);
+    for (std::size_t i = 0; i < designs_.size() && !is_stopped_; ++i) {
+      add_lifetime_runs(*inputs_[i].system, campaign_, designs_[i].estimates);
+      name_assumptions_that_matter(drivers_[i], workers_of(campaign_), designs_[i].estimates);
+    }
     return {std::move(designs_)};
   }
 
  private:
-  void update_estimates() {
+  /// Tables of incidents are compared, so all designs get one if any does.
+  void request_caveats() {
+    const bool has_incidents = std::ranges::any_of(drivers_, [](const DesignDriver& driver) {
+      return wants_event_trials(driver.design().campaign) ||
+             std::ranges::any_of(driver.design().system->groups, may_destroy_data);
+    });
+    for (DesignDriver& driver : drivers_) {
+      driver.request_caveats();
+      if (has_incidents) driver.request_event_trials();
+    }
+  }
+
+  void report_progress() const {
+    double share = 0.0;
+    for (const DesignDriver& driver : drivers_) {
+      const auto planned = static_cast<double>(
+          std::min<std::uint64_t>(driver.design().layout.planned_runs,
+                                  campaign_.precision ? kMaxInitialPlainRuns : kMaxRuns));
+      share += std::min(1.0, static_cast<double>(driver.summary().runs) / planned);
+    }
+    if (progress_) progress_(share / static_cast<double>(drivers_.size()));
+  }
+
+  /// Simulates what the drivers ask for, and updates the estimates.
+  void simulate() {
+    is_stopped_ = !run_drivers(all_, workers_of(campaign_), [&] { report_progress(); });
     designs_.clear();
-    for (const VariantRunner::Id i : ids_) {
-      designs_.push_back({inputs_[i].name, runner_.outcome(i), runner_.assessment(i), {}});
-      if (i == 0) continue;
-      designs_[i].differences = runner_.differences(0, i);
+    for (std::size_t i = 0; i < drivers_.size(); ++i)
+      designs_.push_back({inputs_[i].name, drivers_[i].outcome(), drivers_[i].assessment(), {}});
+    if (!std::ranges::all_of(drivers_, &DesignDriver::has_figures)) return;
+    const auto view_of = [&](std::size_t i) {
+      return DesignResultView{*inputs_[i].system, designs_[i].estimates, drivers_[i].block_means(),
+                              inputs_[i].is_imported};
+    };
+    for (std::size_t i = 1; i < drivers_.size(); ++i) {
+      designs_[i].differences =
+          compute_measure_differences(view_of(0), view_of(i), campaign_.confidence);
       add_incident_changes(i);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }
@@ -127,9 +185,19 @@ class ComparisonSchedule {
 
   /// Rare-event sampling would then only measure how far below a minute a year they are.
   bool are_all_differences_negligible() {
-    if (!std::ranges::all_of(inputs_, &DesignToCompare::is_imported)) return false;
-    update_estimates();
-    return std::ranges::all_of(designs_, [](const ComparedDesign& design) {
+    if (!std::ranges::all_of(inputs_, &DesignToCompare::is_imported) ||
+        campaign_.effort != Effort::standard)
+      return false;
+    for (DesignDriver& driver : drivers_) {
+      const double affordable_runs = kInitialPlainCpuBudget_s / driver.design().cpu_per_run_s;
+      driver.allow_for_rare_causes();
+      driver.request_plain_runs(
+          affordable_runs >= static_cast<double>(campaign_.runs)
+              ? campaign_.runs
+              : kRunsPerBlock * (1 + static_cast<std::uint64_t>(affordable_runs) / kRunsPerBlock));
+    }
+    simulate();
+    return !is_stopped_ && std::ranges::all_of(designs_, [](const ComparedDesign& design) {
       return std::ranges::all_of(design.differences, [](const DesignDifference& d) {
         const bool is_checked =
             d.measure != ComparedMeasure::outages_per_year && d.is_of_whole_service();
@@ -140,9 +208,9 @@ class ComparisonSchedule {
 
   /// One regression decides the check, whatever the other measures do.
   bool needs_more_runs(double margin) const {
+    if (is_stopped_) return false;
     bool is_undecided = false;
     for (std::size_t i = 0; i < designs_.size(); ++i) {
-      if (designs_[i].outcome.stop_reason != StopReason::run_limit) return false;
       for (DesignDifference d : designs_[i].differences) {
         if (contains(inputs_[i].accepted_findings, regression_name(d))) continue;
         // The allowance for restores shrinks with the interval, so more runs would not clear it.
@@ -173,19 +241,26 @@ class ComparisonSchedule {
     const bool doubles_plain_runs = rare_s == 0 || plain_s <= rare_s;
     if (plain_s + rare_s + (doubles_plain_runs ? plain_s : rare_s) > kRegressionCheckCpuBudget_s)
       return false;
-    if (doubles_plain_runs) {
-      runner_.extend_plain_runs(ids_, 2 * runner_.outcome(0).summary.runs);
-    } else {
-      runner_.extend_rare_event_sampling(ids_);
+    // Runs are paired, so the design with the fewest decides how many there are to be.
+    std::uint64_t runs = kMaxRuns;
+    for (const DesignDriver& driver : drivers_) runs = std::min(runs, driver.summary().runs);
+    for (DesignDriver& driver : drivers_) {
+      if (doubles_plain_runs) {
+        driver.request_plain_runs(2 * kRunsPerBlock * ((runs + kRunsPerBlock - 1) / kRunsPerBlock));
+      } else {
+        driver.request_rare_event_blocks(2 * driver.outcome().rare_event_blocks);
+      }
     }
-    return true;
+    return std::ranges::any_of(drivers_, &DesignDriver::has_pending_blocks);
   }
 
   const std::vector<DesignToCompare>& inputs_;
-  VariantRunner runner_;
-  std::vector<VariantRunner::Id> ids_;
+  const Campaign& campaign_;
+  const std::function<void(double share)>& progress_;
+  std::deque<DesignDriver> drivers_;
+  std::vector<DesignDriver*> all_;
   std::vector<ComparedDesign> designs_;
-  bool tries_events_ = false;
+  bool is_stopped_ = false;
 };
 
 }  // namespace
@@ -229,42 +304,10 @@ bool is_worse_with_typical_values(const ComparedDesign& baseline, const Compared
              std::max(margin * (d.baseline.value + baseline_growth), d.negligible_growth);
 }
 
-std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
-                                           double budget_s, Campaign& campaign) {
-  Campaign pilot = campaign;
-  pilot.runs = 1;
-  pilot.sampling = Sampling::fixed_run_count;
-  double cpu_per_run_s = 0.0;
-  for (const DesignToCompare& design : designs)
-    cpu_per_run_s += estimated_cpu_s(*design.system, run_campaign(*design.system, pilot).summary);
-  if (cpu_per_run_s * static_cast<double>(campaign.runs) <= budget_s) return kRunsPerBlock;
-  const auto blocks = static_cast<std::uint64_t>(budget_s / cpu_per_run_s) / kRunsPerBlock;
-  campaign.runs = std::max<std::uint64_t>(1, blocks) * kRunsPerBlock;
-  // Leave room for replications in which the designs do not differ.
-  std::uint32_t runs_per_replication = kRunsPerBlock;
-  while (campaign.runs / runs_per_replication < 2 * kMinBlocksForPairedInterval)
-    runs_per_replication /= 2;
-  if (runs_per_replication < kRunsPerBlock) campaign.sampling = Sampling::fixed_run_count;
-  return runs_per_replication;
-}
-
 Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
                            const std::function<void(double share)>& progress,
-                           std::uint32_t runs_per_replication, std::optional<double> margin) {
-  CHECK(!campaign.precision, "designs that are compared have equally many runs");
-  CHECK(runs_per_replication == kRunsPerBlock || !samples_rare_events(campaign.sampling),
-        "rare-event sampling is paired with whole blocks");
-  Comparison comparison = ComparisonSchedule(designs, campaign, progress, runs_per_replication)
-                              .run(campaign.runs, margin);
-  for (std::size_t d = 0; d < designs.size(); ++d)
-    add_lifetime_runs(*designs[d].system, campaign, comparison.designs[d].estimates);
-  for (std::size_t d = 0; campaign.checks_assumptions && d < designs.size(); ++d) {
-    ComparedDesign& compared = comparison.designs[d];
-    if (designs[d].topology == nullptr) continue;
-    check_assumptions(*designs[d].topology, designs[d].with_own_objectives(campaign),
-                      compared.outcome.summary.runs, compared.estimates);
-  }
-  return comparison;
+                           std::optional<double> margin) {
+  return ComparisonSchedule(designs, campaign, progress).run(margin);
 }
 
 }  // namespace nines

@@ -24,7 +24,7 @@ bool has_outage_in_every_run(const RunsSummary& summary, const Assessment& asses
 }  // namespace
 
 void add_lifetime_runs(const System& system, const Campaign& campaign, Assessment& assessment) {
-  if (campaign.sampling == Sampling::fixed_run_count || campaign.time_limit_s ||
+  if (campaign.effort == Effort::fixed_runs || campaign.time_limit_s ||
       std::ranges::none_of(assessment.services, &ServiceEstimates::is_never_repaired))
     return;
   Campaign pilot;

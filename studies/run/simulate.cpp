@@ -10,19 +10,17 @@
 
 #include "engine/base/interrupted.hpp"
 #include "studies/estimate/undersampled.hpp"
-#include "studies/incidents/single_events.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/background_task.hpp"
 #include "studies/run/lifetime_runs.hpp"
-#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {
 
 // The most that these phases take of a time limit.
 constexpr double kTimeShareOfSingleFailures = 0.5;
-constexpr double kTimeShareOfEventTrials = 0.05;
-constexpr double kTimeShareOfAssumptions = 0.15;
+constexpr double kTimeShareOfCaveats = 0.1;
+constexpr double kTimeShareOfNamingAssumptions = 0.1;
 
 void check_campaign(const Campaign& campaign) {
   const bool is_bounded =
@@ -41,7 +39,7 @@ void check_campaign(const Campaign& campaign) {
 class CampaignResultBuilder {
  public:
   CampaignResultBuilder(const Topology& topology, const System& system, const Campaign& campaign)
-      : topology_(topology), system_(system), campaign_(campaign) {
+      : system_(system) {
     result_.topology_name = topology.name;
     result_.campaign = campaign;
     result_.campaign.interrupted = nullptr;
@@ -66,18 +64,10 @@ class CampaignResultBuilder {
     }
   }
 
-  CampaignResult build_result(CampaignOutcome outcome,
-                              std::optional<CampaignOutcome> rare_cause_check = {},
-                              const std::optional<SingleEvents>& single_events = {}) const {
+  CampaignResult build_result(const DesignDriver& driver) const {
     CampaignResult result = result_;
-    result.outcome = std::move(outcome);
-    result.estimates = assess({&topology_,
-                               system_,
-                               campaign_,
-                               result.outcome,
-                               std::move(rare_cause_check),
-                               {},
-                               single_events ? &*single_events : nullptr});
+    result.outcome = driver.outcome();
+    result.estimates = driver.assessment();
     const auto runs = static_cast<double>(result.outcome.summary.runs);
     for (std::size_t s = 0; s < result.convergence.size(); ++s) {
       auto& points = result.convergence[s];
@@ -89,9 +79,7 @@ class CampaignResultBuilder {
   }
 
  private:
-  const Topology& topology_;
   const System& system_;
-  const Campaign& campaign_;
   CampaignResult result_;
   std::uint64_t next_convergence_point_at_runs_ = 0;
 };
@@ -131,47 +119,38 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
   const auto start = std::chrono::steady_clock::now();
   const System& system = topology.system(campaign.distribution_form);
   CampaignResultBuilder builder(topology, system, campaign);
-  const auto after_block = [&](const Progress& progress) {
+  DesignDriver driver(std::make_shared<CompiledDesign>(compile_design(system, &topology, campaign)),
+                      DesignDriver::Replication::none);
+  driver.set_progress_callback([&](const Progress& progress) {
     builder.record_convergence(*progress.summary_so_far);
-    if (!on_progress) return;
-    on_progress(progress, [&] {
-      CampaignOutcome so_far;
-      so_far.summary = *progress.summary_so_far;
-      return builder.build_result(std::move(so_far));
-    });
-  };
+    if (on_progress) on_progress(progress, [&] { return builder.build_result(driver); });
+  });
   SingleFailureTask single_failures(topology, campaign);
-  const bool checks_assumptions =
-      campaign.checks_assumptions && !campaign.measure_options.until_first_outage;
-  const bool tries_events = checks_assumptions && wants_event_trials(campaign);
-  std::optional<double> events_limit_s;
-  Campaign as_written = campaign;
-  Campaign typical = campaign;
+  // Returns the workers for a phase that must end when `share` of the time limit is left.
+  const auto workers_leaving = [&](double share) {
+    Workers workers = workers_of(campaign);
+    const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - start;
+    if (workers.time_limit_s)
+      workers.time_limit_s = (1.0 - share) * *campaign.time_limit_s - spent.count();
+    return workers;
+  };
+  driver.follow_stopping_rules();
   if (campaign.time_limit_s) {
     single_failures();  // on one thread, they would otherwise begin when the time is up
-    const std::chrono::duration<double> spent = std::chrono::steady_clock::now() - start;
-    const bool has_typical_runs =
-        checks_assumptions && any_has_typical_values(find_assumptions(topology));
-    typical.time_limit_s = has_typical_runs ? kTimeShareOfAssumptions * *campaign.time_limit_s : 0;
-    events_limit_s = tries_events ? kTimeShareOfEventTrials * *campaign.time_limit_s : 0;
-    as_written.time_limit_s = std::max(
-        0.0, *campaign.time_limit_s - *typical.time_limit_s - *events_limit_s - spent.count());
+    const bool has_caveats =
+        campaign.checks_assumptions &&
+        (wants_event_trials(campaign) || any_has_typical_values(find_assumptions(topology)));
+    run_drivers(
+        {&driver},
+        workers_leaving(has_caveats ? kTimeShareOfCaveats + kTimeShareOfNamingAssumptions : 0.0));
   }
-  CampaignOutcome outcome = run_campaign(system, as_written, after_block, &topology);
-  auto rare_cause_check = check_for_rare_causes(topology, system, campaign, outcome);
-  std::optional<SingleEvents> single_events;
-  if (tries_events && outcome.stop_reason != StopReason::interrupt) {
-    const CancellationWatchdog watchdog(campaign.interrupted, events_limit_s);
-    single_events = try_single_events(&topology, system, campaign, outcome.warm_up,
-                                      EventTrialEffort::for_table, watchdog.cancelled());
-  }
-  CampaignResult result =
-      builder.build_result(std::move(outcome), std::move(rare_cause_check), single_events);
+  driver.request_rare_cause_check();
+  if (campaign.checks_assumptions) driver.request_caveats();
+  run_drivers({&driver}, workers_leaving(kTimeShareOfNamingAssumptions));
+  CampaignResult result = builder.build_result(driver);
   if (result.outcome.stop_reason != StopReason::interrupt)
     add_lifetime_runs(system, campaign, result.estimates);
-  typical.known_warm_up = result.outcome.warm_up;
-  if (checks_assumptions)
-    check_assumptions(topology, typical, result.outcome.summary.runs, result.estimates);
+  name_assumptions_that_matter(driver, workers_leaving(0.0), result.estimates);
   if (!result.estimates.services.empty() && !single_failures().empty())
     set_single_failure_effects(single_failures(), result.estimates);
   return result;

@@ -1,6 +1,5 @@
 // The entry point for simulating one topology. The command line, the GUI, lessons, C++ and Python
-// all call it, so they report the same estimates and warnings. In this folder, run_campaign.hpp
-// schedules the runs, stopping.hpp has the stopping rules, and compare.hpp compares designs.
+// all call it, so they report the same estimates and warnings. design_driver.hpp does the work.
 #pragma once
 
 #include <functional>
@@ -10,8 +9,8 @@
 
 namespace nines {
 
-/// Called after each block of runs. `result_so_far` computes estimates from the finished plain
-/// runs; it is slow, and valid only during the call.
+/// Called after each block of runs. `result_so_far` assesses the finished blocks; it
+/// is slow, and valid only during the call.
 using OnProgress =
     std::function<void(const Progress&, const std::function<CampaignResult()>& result_so_far)>;
 

@@ -19,6 +19,8 @@
 namespace nines {
 namespace {
 
+// With `Effort::sweep`: enough to judge a verdict on 99 % of the runs.
+constexpr std::uint64_t kFewInitialPlainRuns = 640;
 constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precision is judged
 // With a lower effective sample size, one more run may outweigh all others.
 constexpr double kMinEffectiveRuns = 100.0;
@@ -163,8 +165,8 @@ bool meets_default_stopping_rule(const System& system, const CampaignOutcome& ou
          (spent_s >= kRareEventCpuBudget_s && growth * spent_s > kExtendedRareEventCpuBudget_s);
 }
 
-}  // namespace
-
+/// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An
+/// undersampled service is not precise. Throws std::invalid_argument if nothing has the measure.
 bool are_plain_runs_precise(const System& system, const Campaign& campaign,
                             const RunsSummary& summary, const Topology* topology) {
   const auto is_narrow = [&](const Estimate& e) {
@@ -189,6 +191,218 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
   }
   return all_reach_precision(interim_estimates(system, campaign, summary, EstimateDetail::all),
                              measure, *campaign.precision);
+}
+
+bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
+                                 const RunsSummary& summary) {
+  return summary.runs >=
+             (campaign.effort == Effort::sweep ? kFewInitialPlainRuns : kMaxInitialPlainRuns) ||
+         estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
+}
+
+/// True if the plain runs have used up their CPU budget, and each downtime is known to 5 %.
+bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
+                                      const RunsSummary& summary) {
+  if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
+  const Estimates estimates = interim_estimates(system, campaign, summary);
+  return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
+    return relative_half_width(s.downtime_per_year_s) <= kFinePrecision;
+  });
+}
+
+/// Includes any allowance for rare causes.
+bool is_outcome_precise(const System& system, const Campaign& campaign,
+                        const CampaignOutcome& outcome, const Topology* topology) {
+  if (!campaign.precision) return false;
+  if (!outcome.rare_event_summary) {
+    if (!are_plain_runs_precise(system, campaign, outcome.summary, topology)) return false;
+    if (!outcome.needs_rare_cause_check) return true;
+  }
+  return reaches_precision(system, campaign, outcome, interim_estimates(system, campaign, outcome));
+}
+
+/// Decides how to continue once rare-event sampling has begun.
+NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
+                                const CampaignOutcome& outcome) {
+  const double spent_s = rare_event_cpu_s(outcome);
+  if ((spent_s < kMinRareEventCpu_s && campaign.effort != Effort::sweep) ||
+      should_continue_rare_cause_check(outcome))
+    return NextSampler::rare_events;
+  const Estimates estimates = interim_estimates(system, campaign, outcome);
+  const double loss_precision = std::max(
+      kDefaultPrecision, campaign.effort == Effort::sweep ? campaign.precision.value_or(0.0) : 0.0);
+  if (spent_s < kLossPrecisionCpuBudget_s &&
+      !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates,
+                                              loss_precision))
+    return NextSampler::rare_events;
+  if (!campaign.precision && !campaign.time_limit_s) {
+    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
+                                                                   : NextSampler::rare_events;
+  }
+  if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
+    return NextSampler::none;
+  // Each rare-event run contains an unbiased run (trunk), so with enough of them the disagreement
+  // between the two estimators should vanish.
+  if (do_estimators_disagree(estimates) &&
+      outcome.rare_event_summary->runs < 4 * outcome.summary.runs)
+    return NextSampler::rare_events;
+  return more_efficient_sampler(system, campaign, outcome, estimates);
+}
+
+/// Returns the sampler whose runs should double because a confidence interval spans the limit of an
+/// objective, or none. Doubling keeps the looks at the interval few.
+NextSampler choose_sampler_for_verdicts(const System& system, const Campaign& campaign,
+                                        const CampaignOutcome& outcome) {
+  if (!campaign.measure_options.objectives.any_set()) return NextSampler::none;
+  const double plain_s = estimated_cpu_s(system, outcome.summary);
+  const double rare_s = outcome.rare_event_summary ? rare_event_cpu_s(outcome) : kNever;
+  for (const ObjectiveEstimate& o : interim_estimates(system, campaign, outcome).objectives) {
+    const VerdictReason reason = judge_runs(o);
+    if (verdict_for(reason) != Verdict::not_shown || o.has_assumed_outage_length) continue;
+    // Either sampler may be the one that narrows a mean, so they get equal time.
+    if (reason == VerdictReason::mean_undecided &&
+        rare_s < std::min(plain_s, kOpenVerdictCpuBudget_s))
+      return NextSampler::rare_events;
+    if (plain_s < kOpenVerdictCpuBudget_s && 2 * outcome.summary.runs <= kMaxRuns)
+      return NextSampler::plain;
+  }
+  return NextSampler::none;
+}
+
+class StepChooser {
+ public:
+  StepChooser(const CompiledDesign& design, const CampaignOutcome& outcome)
+      : design_(design), system_(*design.system), campaign_(design.campaign), outcome_(outcome) {}
+
+  SamplingStep choose() const {
+    if (outcome_.rare_event_sampling == RareEventSampling::not_tried ||
+        (outcome_.summary.runs == 0 && !has_planned_runs())) {
+      if (const std::optional<SamplingStep> first = first_plain_runs()) return *first;
+      if (samples_rare_events(campaign_.effort))
+        return {NextSampler::rare_events, std::max<std::uint64_t>(1, campaign_.rare_event_blocks)};
+    }
+    const bool is_slow = design_.layout.planned_runs < campaign_.runs;
+    const SamplingStep step = outcome_.rare_event_summary ? step_with_rare_events()
+                              : has_target()              ? step_to_target()
+                              : is_adaptive() && !is_slow ? step_to_default_precision()
+                                                          : SamplingStep{};
+    if (step.sampler != NextSampler::none || !is_adaptive() || is_slow) return step;
+    switch (choose_sampler_for_verdicts(system_, campaign_, outcome_)) {
+      case NextSampler::plain:
+        return {NextSampler::plain, 2 * full_blocks() * kRunsPerBlock};
+      case NextSampler::rare_events:
+        return {NextSampler::rare_events, 2 * outcome_.rare_event_blocks};
+      case NextSampler::none:
+        break;
+    }
+    const bool has_own_count = outcome_.summary.runs != campaign_.runs;
+    return stop(step.stop_reason == StopReason::precision ||
+                (has_own_count && has_default_precision()));
+  }
+
+ private:
+  bool has_target() const { return campaign_.precision || campaign_.time_limit_s; }
+  bool is_adaptive() const {
+    return campaign_.effort == Effort::plain_runs || is_limited_to_seconds(campaign_.effort);
+  }
+  std::uint64_t full_blocks() const {
+    return (outcome_.summary.runs + kRunsPerBlock - 1) / kRunsPerBlock;
+  }
+  double plain_cpu_s() const { return estimated_cpu_s(system_, outcome_.summary); }
+  bool has_planned_runs() const { return outcome_.summary.runs >= design_.layout.planned_runs; }
+  static SamplingStep stop(bool is_precise) {
+    return {NextSampler::none, 0, is_precise ? StopReason::precision : StopReason::run_limit};
+  }
+  SamplingStep plain_blocks_as_planned(std::uint64_t blocks) const {
+    if (has_planned_runs()) return stop(false);
+    return {NextSampler::plain, std::min(blocks * kRunsPerBlock, design_.layout.planned_runs)};
+  }
+  SamplingStep more_plain_runs() const {
+    return plain_blocks_as_planned(next_precision_check_block(full_blocks()));
+  }
+
+  /// Returns nullopt once the runs before rare-event sampling are done.
+  std::optional<SamplingStep> first_plain_runs() const {
+    if (has_planned_runs()) return std::nullopt;
+    if (!has_target() && !is_adaptive()) return plain_blocks_as_planned(kMaxRuns);
+    if (outcome_.summary.runs == 0) return more_plain_runs();
+    if (campaign_.effort == Effort::fixed_runs ||
+        are_initial_plain_runs_done(system_, campaign_, outcome_.summary))
+      return std::nullopt;
+    if (campaign_.precision) {
+      if (are_plain_runs_precise(system_, campaign_, outcome_.summary, design_.topology.get()))
+        return std::nullopt;
+      return more_plain_runs();
+    }
+    // Skip the looks at which the budget would be far from used up, so that no worker waits.
+    const double safe_blocks = std::min(
+        0.5 * kInitialPlainCpuBudget_s / plain_cpu_s() * static_cast<double>(full_blocks()),
+        static_cast<double>(kMaxInitialPlainRuns / kRunsPerBlock));
+    std::uint64_t blocks = next_precision_check_block(full_blocks());
+    while (static_cast<double>(next_precision_check_block(blocks)) <= safe_blocks)
+      blocks = next_precision_check_block(blocks);
+    return plain_blocks_as_planned(blocks);
+  }
+
+  SamplingStep step_with_rare_events() const {
+    if (campaign_.rare_event_blocks > 0) return stop(false);
+    switch (choose_next_sampler(system_, campaign_, outcome_)) {
+      case NextSampler::plain:
+        return more_plain_runs();
+      case NextSampler::rare_events:
+        return {NextSampler::rare_events, next_precision_check_block(outcome_.rare_event_blocks)};
+      case NextSampler::none:
+        break;
+    }
+    return stop(campaign_.precision.has_value());
+  }
+
+  SamplingStep step_to_target() const {
+    if (is_outcome_precise(system_, campaign_, outcome_, design_.topology.get())) return stop(true);
+    return more_plain_runs();
+  }
+
+  bool has_default_precision() const {
+    Campaign with_precision = campaign_;
+    with_precision.precision = kDefaultPrecision;
+    return are_plain_runs_precise(system_, with_precision, outcome_.summary,
+                                  design_.topology.get()) ||
+           are_only_minor_outages_imprecise(system_, campaign_, outcome_.summary);
+  }
+
+  /// Goes beyond the planned runs only if the precision is within reach of the budget.
+  SamplingStep step_to_default_precision() const {
+    if (has_default_precision()) return stop(false);
+    const bool is_too_slow =
+        is_limited_to_seconds(campaign_.effort) && plain_cpu_s() >= kMaxDefaultPlainCpu_s;
+    if (!has_planned_runs() && !is_too_slow) return more_plain_runs();
+    const auto runs = static_cast<double>(outcome_.summary.runs);
+    const double needed = std::max(
+        1.5 * runs,
+        runs_for_default_precision(system_, campaign_, outcome_.summary, design_.topology.get()));
+    if (!(needed / runs * plain_cpu_s() <= kMaxPlainCpu_s)) return stop(false);
+    return {NextSampler::plain, next_precision_check_block(full_blocks()) * kRunsPerBlock};
+  }
+
+  const CompiledDesign& design_;
+  const System& system_;
+  const Campaign& campaign_;
+  const CampaignOutcome& outcome_;
+};
+
+bool has_seen_downtime_or_loss(const RunsSummary& summary) {
+  return std::ranges::any_of(summary.services,
+                             [](const auto& s) {
+                               return s.downtime_and_outage_sums.x > 0 || s.failed_requests.x > 0;
+                             }) ||
+         std::ranges::any_of(summary.groups,
+                             [](const auto& g) { return g.write_loss_events.x > 0; });
+}
+
+}  // namespace
+
+SamplingStep choose_next_step(const CompiledDesign& design, const CampaignOutcome& outcome) {
+  return StepChooser(design, outcome).choose();
 }
 
 double runs_for_default_precision(const System& system, const Campaign& campaign,
@@ -230,88 +444,21 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
   return false;
 }
 
-bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
-                                 const RunsSummary& summary) {
-  return summary.runs >=
-             (campaign.skips_minimum_work ? kFewInitialPlainRuns : kMaxInitialPlainRuns) ||
-         estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
-}
-
-std::uint64_t affordable_first_runs(const Campaign& campaign, double cpu_per_run_s) {
-  // A verdict needs a whole block, so it is worth a longer wait.
-  if (campaign.measure_options.objectives.any_set() &&
-      kRunsPerBlock * cpu_per_run_s < kMaxDefaultPlainCpu_s)
-    return kRunsPerBlock;
-  return static_cast<std::uint64_t>(
-      std::clamp<double>(kFirstRunsCpuBudget_s / cpu_per_run_s, kMinDefaultRuns, kRunsPerBlock));
-}
-
-bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
-                                      const RunsSummary& summary) {
-  if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
-  const Estimates estimates = interim_estimates(system, campaign, summary);
-  return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
-    return relative_half_width(s.downtime_per_year_s) <= kFinePrecision;
-  });
-}
-
-bool is_outcome_precise(const System& system, const Campaign& campaign,
-                        const CampaignOutcome& outcome, const Topology* topology) {
-  if (!campaign.precision) return false;
-  if (!outcome.rare_event_summary) {
-    if (!are_plain_runs_precise(system, campaign, outcome.summary, topology)) return false;
-    if (!outcome.needs_rare_cause_check) return true;
-  }
-  return reaches_precision(system, campaign, outcome, interim_estimates(system, campaign, outcome));
-}
-
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s) {
   return !are_all_rare_causes_covered(outcome) && rare_event_cpu_s(outcome) < max_cpu_s;
 }
 
-NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
-                                const CampaignOutcome& outcome) {
-  const double spent_s = rare_event_cpu_s(outcome);
-  if ((spent_s < kMinRareEventCpu_s && !campaign.skips_minimum_work) ||
-      should_continue_rare_cause_check(outcome))
-    return NextSampler::rare_events;
-  const Estimates estimates = interim_estimates(system, campaign, outcome);
-  const double loss_precision = std::max(
-      kDefaultPrecision, campaign.skips_minimum_work ? campaign.precision.value_or(0.0) : 0.0);
-  if (spent_s < kLossPrecisionCpuBudget_s &&
-      !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates,
-                                              loss_precision))
-    return NextSampler::rare_events;
-  if (!campaign.precision && !campaign.time_limit_s) {
-    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
-                                                                   : NextSampler::rare_events;
-  }
-  if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
-    return NextSampler::none;
-  // Each rare-event run contains an unbiased run (trunk), so with enough of them the disagreement
-  // between the two estimators should vanish.
-  if (do_estimators_disagree(estimates) &&
-      outcome.rare_event_summary->runs < 4 * outcome.summary.runs)
-    return NextSampler::rare_events;
-  return more_efficient_sampler(system, campaign, outcome, estimates);
+bool allows_rare_cause_check(const Campaign& campaign) {
+  return !samples_rare_events(campaign.effort) && !campaign.measure_options.until_first_outage &&
+         !campaign.time_limit_s;
 }
 
-NextSampler choose_sampler_for_verdicts(const System& system, const Campaign& campaign,
-                                        const CampaignOutcome& outcome) {
-  if (!campaign.measure_options.objectives.any_set()) return NextSampler::none;
-  const double plain_s = estimated_cpu_s(system, outcome.summary);
-  const double rare_s = outcome.rare_event_summary ? rare_event_cpu_s(outcome) : kNever;
-  for (const ObjectiveEstimate& o : interim_estimates(system, campaign, outcome).objectives) {
-    const VerdictReason reason = judge_runs(o);
-    if (verdict_for(reason) != Verdict::not_shown || o.has_assumed_outage_length) continue;
-    // Either sampler may be the one that narrows a mean, so they get equal time.
-    if (reason == VerdictReason::mean_undecided &&
-        rare_s < std::min(plain_s, kOpenVerdictCpuBudget_s))
-      return NextSampler::rare_events;
-    if (plain_s < kOpenVerdictCpuBudget_s && 2 * outcome.summary.runs <= kMaxRuns)
-      return NextSampler::plain;
-  }
-  return NextSampler::none;
+bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
+                                  const CampaignOutcome& outcome) {
+  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
+                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
+  return allows_rare_cause_check(campaign) && outcome.stop_reason != StopReason::interrupt &&
+         !is_quick && has_seen_downtime_or_loss(outcome.summary);
 }
 
 }  // namespace nines

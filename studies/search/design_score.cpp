@@ -4,11 +4,9 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/assessment/typical_values.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/incidents/verdicts.hpp"
 #include "studies/plan/plan_design.hpp"
-#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {
@@ -67,8 +65,10 @@ void add_cause_shares(const std::vector<CauseShare>& shares, DesignScore& score)
     score.share_by_cause[name] = std::max(score.share_by_cause[name], sum);
 }
 
-Campaign scoring_campaign(const CompiledDesign& design, ScoreEffort effort) {
-  Campaign campaign = design.campaign;
+DesignPtr design_to_score(const CompiledDesign& original, ScoreEffort effort) {
+  const auto scored = std::make_shared<CompiledDesign>(original);
+  CompiledDesign& design = *scored;
+  Campaign& campaign = design.campaign;
   const double events_per_run = design.system->model->expected_events_per_s() * campaign.horizon_s;
   const double runs = std::min(kScoredYears * kYear_s / std::max(campaign.horizon_s, kYear_s),
                                kMaxScoredFailuresAndRepairs / events_per_run);
@@ -77,33 +77,23 @@ Campaign scoring_campaign(const CompiledDesign& design, ScoreEffort effort) {
     campaign.runs = static_cast<std::uint64_t>(std::clamp<double>(
         kFailuresAndRepairsOfFirstLook / events_per_run, kMinRunsOfFirstLook, kRunsPerBlock));
   }
-  if (effort != ScoreEffort::rare_events) campaign.sampling = Sampling::fixed_run_count;
+  if (effort != ScoreEffort::rare_events) campaign.effort = Effort::fixed_runs;
   campaign.rare_event_blocks = kScoredRareEventBlocks;
   campaign.precision.reset();
   campaign.confidence = kScoreConfidence;
-  campaign.threads = 1;
-  return campaign;
+  design.layout = {campaign.runs};
+  design.pairing = {campaign.runs / 4, kNever};
+  if (effort == ScoreEffort::first_look) design.event_trials = EventTrialEffort::for_screening;
+  return scored;
 }
 
 /// Repeats a quarter of the runs with typical values, as `nines run` does.
-bool are_objectives_shown(const CompiledDesign& design, Campaign campaign,
-                          const CampaignOutcome& outcome, const SingleEvents* single_events) {
-  campaign.sampling = Sampling::fixed_run_count;
-  campaign.runs /= 4;
-  campaign.measure_options.only_totals = true;
-  campaign.known_warm_up = outcome.warm_up;
-  const Topology& topology = *design.topology;
-  Assessment assessment =
-      assess({&topology, *design.system, design.campaign, outcome, {}, {}, single_events},
-             EstimateDetail::means);
+bool are_objectives_shown(DesignDriver& driver, const Workers& workers) {
+  Assessment assessment = driver.assessment(EstimateDetail::means);
   if (assessment.assumption_effects.are_unchecked()) {
-    const auto estimates_of = [&](const System& system) {
-      return interim_estimates(system, campaign, run_campaign(system, campaign));
-    };
-    const Estimates as_written = estimates_of(*design.system);
-    const Estimates typical = estimates_of(*with_typical_values(design)->system);
-    if (*campaign.interrupted) return true;
-    add_typical_values(topology, {as_written, typical}, campaign.runs, assessment);
+    driver.request_typical_runs();
+    if (!run_drivers({&driver}, workers)) return true;
+    assessment = driver.assessment(EstimateDetail::means);
   }
   // The selection adds the runs that the others need.
   return std::ranges::none_of(assessment.objectives, [](const ObjectiveEstimate& o) {
@@ -116,21 +106,24 @@ bool are_objectives_shown(const CompiledDesign& design, Campaign campaign,
 
 std::optional<DesignScore> score_design(LoadedStudy problem,
                                         std::shared_ptr<const LoadResult> design,
-                                        ScoreEffort effort, const std::atomic<bool>& interrupted) {
+                                        ScoreEffort effort, Workers workers) {
   problem.study->designs = {{{}, std::move(design)}};
   DesignCache cache(problem);
   std::shared_ptr<const CompiledDesign> compiled;
   try {
     cache.configure_for_design_selection();
-    compiled = cache.get(0);
+    compiled = design_to_score(*cache.get(0), effort);
   } catch (const InvalidDesignError&) {
     return std::nullopt;
   }
   const System& system = *compiled->system;
-  Campaign campaign = scoring_campaign(*compiled, effort);
-  campaign.interrupted = &interrupted;
-  const CampaignOutcome outcome = run_campaign(system, campaign, {}, compiled->topology.get());
-  if (interrupted) return std::nullopt;
+  const Campaign& campaign = compiled->campaign;
+  workers.threads = 1;
+  DesignDriver driver(compiled, DesignDriver::Replication::none);
+  driver.follow_stopping_rules();
+  if (campaign.measure_options.objectives.has_rto_or_rpo()) driver.request_event_trials();
+  if (!run_drivers({&driver}, workers)) return std::nullopt;
+  const CampaignOutcome& outcome = driver.outcome();
   const Estimates estimates = interim_estimates(
       system, campaign, outcome,
       effort == ScoreEffort::first_look ? EstimateDetail::means : EstimateDetail::with_causes);
@@ -139,8 +132,8 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
                     .cost = estimates.costs ? estimates.costs->total : Estimate{0.0, 0.0, 0.0},
                     .violation = {0.0, 0.0, 0.0},
                     .cpu_s = estimated_cpu_s(system, outcome) +
-                             (outcome.branch_plan ? kCpuToPlanRareEvents_s : 0.0)};
-  score.branch_plan = {outcome.branch_plan.value_or(nullptr), campaign.horizon_s};
+                             (driver.has_requested_rare_events() ? kCpuToPlanRareEvents_s : 0.0)};
+  score.branch_plan = {outcome.branch_plan, campaign.horizon_s};
   const PlanSettings& settings = problem.study->plan_settings;
   for (const ObjectiveResult& o :
        evaluate_objectives(settings, *compiled, outcome.summary, estimates))
@@ -159,20 +152,11 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
     add_cause_shares(sets, score);
     add_cause_shares(service.failed_requests_by_cause, score);
   }
-  std::optional<SingleEvents> events;
-  if (campaign.measure_options.objectives.has_rto_or_rpo()) {
-    const bool is_first_look = effort == ScoreEffort::first_look;
-    events = try_single_events(
-        is_first_look ? nullptr : compiled->topology.get(), system, campaign, outcome.warm_up,
-        is_first_look ? EventTrialEffort::for_screening : EventTrialEffort::for_verdicts,
-        interrupted);
+  if (const auto& events = driver.single_events())
     add_event_violations(system, campaign.measure_options.objectives, *events, score);
-  }
   if (effort != ScoreEffort::first_look && score.violation.low == 0 &&
-      !estimates.objectives.empty()) {
-    score.may_be_shown =
-        are_objectives_shown(*compiled, campaign, outcome, events ? &*events : nullptr);
-  }
+      !estimates.objectives.empty())
+    score.may_be_shown = are_objectives_shown(driver, workers);
   return score;
 }
 

@@ -1,13 +1,13 @@
 // Judges one design of a search, quickly or precisely, by the rules of `nines plan`.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 
+#include "studies/run/runner.hpp"
 #include "studies/study/definition/study.hpp"
 
 namespace nines {
@@ -31,9 +31,9 @@ struct DesignScore {
 };
 
 /// `problem` gives the objectives and the seed. Returns nullopt if the design cannot be simulated,
-/// or on an interrupt.
+/// or on an interrupt. Uses one of the `workers`.
 std::optional<DesignScore> score_design(LoadedStudy problem,
                                         std::shared_ptr<const LoadResult> design,
-                                        ScoreEffort effort, const std::atomic<bool>& interrupted);
+                                        ScoreEffort effort, Workers workers);
 
 }  // namespace nines

@@ -11,10 +11,10 @@
 #include "studies/purchase/purchase.hpp"
 #include "studies/rare_events/sources.hpp"
 #include "studies/run/parallel_tasks.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/search/design_score.hpp"
 #include "studies/search/search_space.hpp"
-#include "studies/study/runner.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/side_effects.hpp"
 #include "topologies/layout/rows.hpp"
@@ -181,7 +181,7 @@ class DesignSearch {
   const SearchSummary& summary() const { return summary_; }
 
  private:
-  bool is_interrupted() const { return *options_.interrupted; }
+  bool is_interrupted() const { return options_.workers.is_interrupted(); }
   bool has_time() const { return !is_interrupted() && cpu_s_ < cpu_limit_s_; }
   SearchNodes all_nodes() {
     SearchNodes all;
@@ -220,7 +220,7 @@ class DesignSearch {
   }
 
   void in_parallel(std::size_t count, const std::function<void(std::size_t)>& task) const {
-    run_parallel_tasks(count, options_.threads, options_.interrupted,
+    run_parallel_tasks(count, options_.workers.thread_count(), options_.workers.interrupted,
                        [&](std::size_t i, const std::atomic<bool>&) {
                          if (!is_interrupted()) task(i);
                        });
@@ -231,8 +231,8 @@ class DesignSearch {
       DesignScore& score = nodes[i]->score;
       score.effort = score.effort == ScoreEffort::first_look ? ScoreEffort::plain_runs
                                                              : ScoreEffort::rare_events;
-      score = score_design(problem_, nodes[i]->loaded, score.effort, *options_.interrupted)
-                  .value_or(score);
+      score =
+          score_design(problem_, nodes[i]->loaded, score.effort, options_.workers).value_or(score);
     });
     for (const SearchNode* const node : nodes) cpu_s_ += node->score.cpu_s;
   }
@@ -264,7 +264,7 @@ class DesignSearch {
   /// Returns false if the design cannot be simulated.
   bool take_first_look(SearchNode& node) const {
     const auto score =
-        score_design(problem_, node.loaded, ScoreEffort::first_look, *options_.interrupted);
+        score_design(problem_, node.loaded, ScoreEffort::first_look, options_.workers);
     if (!score) return false;
     node.score = *score;
     node.spof_count = simulated_spof_names(node.topology()).size();
@@ -501,6 +501,7 @@ LoadedStudy load_search_problem(const LoadResult& today, const DesignSearchOptio
   texts.topology_text = today.source.text();
   texts.data_files = today.data_files;
   texts.rare_event_sampling_disabled = !options.samples_rare_events;
+  texts.plan_horizon_s = options.horizon_s;
   texts.study_text =
       make_study_yaml(today, {{}, options.request.value_or(PurchaseStudyRequest{}).objectives},
                       texts.topology_path);
@@ -529,7 +530,7 @@ SearchNode* select_among(const SearchNodes& nodes, LoadedStudy problem,
     problem.study->designs.push_back({{}, node->loaded, node->score.branch_plan});
   DesignCache designs(problem);
   PlanScheduler scheduler(designs, nullptr);
-  if (!run_on_threads(scheduler, designs, options.threads, *options.interrupted)) return nullptr;
+  if (!run_scheduler(scheduler, options.workers)) return nullptr;
   const std::optional<std::size_t> chosen = scheduler.result().chosen_index;
   return chosen ? nodes[*chosen] : nullptr;
 }
@@ -572,9 +573,9 @@ void name_untried_changes(const SearchSpace& space, const SearchNode& best,
 
 LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) {
   const std::atomic<bool> never_interrupted = false;
-  if (options.interrupted == nullptr) options.interrupted = &never_interrupted;
+  if (options.workers.interrupted == nullptr) options.workers.interrupted = &never_interrupted;
   SearchSpace space(file, options.request ? std::optional(options.request->options) : std::nullopt,
-                    options.interrupted);
+                    options.workers.interrupted);
   LoadedStudy problem = load_search_problem(space.generator().today(), options);
   space.set_values_data(values_lost_data(problem));
   DesignSearch search(space, problem, options);
@@ -599,7 +600,7 @@ LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) 
   SearchNodes finalists{search.today()};
   for (SearchNode* const node : found) add_unique(finalists, node);
   SearchSummary& summary = problem.study->search.emplace(search.summary());
-  summary.is_complete = summary.is_complete && !*options.interrupted;
+  summary.is_complete = summary.is_complete && !options.workers.is_interrupted();
   summary.designs_as_written = {0};
   name_searched_tiers(space, summary);
   name_untried_changes(space, *best, summary);

@@ -19,11 +19,11 @@
 // the best.
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <optional>
 #include <vector>
 
+#include "studies/run/runner.hpp"
 #include "studies/search/design_options.hpp"
 #include "studies/study/definition/study.hpp"
 
@@ -33,8 +33,8 @@ struct DesignSearchOptions {
   std::optional<PurchaseStudyRequest> request = {};  ///< nullopt: try every change
   std::uint64_t seed = 1;
   bool samples_rare_events = true;
-  unsigned threads = 0;  ///< 0: all usable cores; the result does not depend on it
-  const std::atomic<bool>* interrupted = nullptr;
+  std::optional<double> horizon_s = {};  ///< nullopt: the planning horizon
+  Workers workers = {};
   std::function<void(std::size_t simulated_designs)> progress = {};
   /// Receives each design once it has had a first look, and whether it may meet the objectives.
   std::function<void(const Topology& design, bool may_qualify)> on_candidate = {};

@@ -32,7 +32,7 @@ void check_same_study(const LoadedStudy& first, const Store& shard) {
 }
 
 void check_same_sampling(const LoadedStudy& first, const Store& shard) {
-  if (load_stored_study(shard).study->campaign.sampling == first.study->campaign.sampling) return;
+  if (load_stored_study(shard).study->campaign.effort == first.study->campaign.effort) return;
   throw StoreError(
       fmt::format("{}: this shard and the first differ in whether they use rare-event sampling\n"
                   "hint: run either all shards or none with --no-rare-events",

@@ -22,7 +22,6 @@ struct MpiApi {
   /// Throws std::runtime_error if no MPI of either family can be loaded.
   MpiApi();
   int source_of(const Status& status) const { return status.fields[source_field]; }
-  int tag_of(const Status& status) const { return status.fields[source_field + 1]; }
 
   SharedLibrary library;
   int (*init)(int*, char***, int, int*) = library.find("MPI_Init_thread");

@@ -6,11 +6,7 @@
 #include <mutex>
 #include <stdexcept>
 
-#include <fmt/format.h>
-
 #include "engine/base/cores.hpp"
-#include "engine/base/hash.hpp"
-#include "engine/base/lists.hpp"
 #include "models/measures/summary_bytes.hpp"
 #include "studies/version/version.hpp"
 
@@ -21,8 +17,8 @@ namespace {
 /// rate of a rare failure leaves many blocks unchanged.
 constexpr std::size_t kBlocksComparedAcrossBuilds = 8;
 
-std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& results,
-                                                    const StoredDesignMetadata& design) {
+std::vector<BlockResult> blocks_to_replay(const StoredDesignLocation& results,
+                                          const StoredDesignMetadata& design) {
   std::vector<StoredBlockMetadata> stored = results.store.list_blocks(design.index);
   std::ranges::sort(stored, std::greater{},
                     [](const StoredBlockMetadata& b) { return std::pair(b.size_bytes, b.index); });
@@ -33,7 +29,7 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
       {kFirstRareEventBlock, 1},
       {kFirstTypicalBlock, 1},
       {kEventTrialBlock, is_this_build ? 0 : 1}};
-  std::vector<SerializedBlockResult> blocks;
+  std::vector<BlockResult> blocks;
   for (const StoredBlockMetadata& info : stored) {
     std::size_t& left = left_by_kind.lower_bound(info.index)->second;
     if (left == 0 || (results.block_filter && !results.block_filter(info))) continue;
@@ -43,7 +39,7 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
   return blocks;
 }
 
-std::optional<RunsSummary> summary_unless_corrupt(const SerializedBlockResult& block) {
+std::optional<RunsSummary> summary_unless_corrupt(const BlockResult& block) {
   try {
     return deserialize_summary(block.serialized_summary);
   } catch (const std::runtime_error&) {
@@ -52,12 +48,11 @@ std::optional<RunsSummary> summary_unless_corrupt(const SerializedBlockResult& b
 }
 
 bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
-                                 const SerializedBlockResult& stored,
-                                 const std::atomic<bool>& interrupted) {
+                                 const BlockResult& stored, const std::atomic<bool>& interrupted) {
   try {
-    const std::vector<SerializedBlockResult> replayed =
-        StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
-    if (replayed.empty() || replayed.front().runs != stored.runs) return false;
+    const std::vector<BlockResult> replayed = LocalSimulator().simulate(
+        {designs.get(design), design, stored.block_index, 1}, interrupted);
+    if (interrupted || replayed.front().runs != stored.runs) return false;
     if (stored.block_index == kSolutionBlock || stored.block_index == kEventTrialBlock)
       return replayed.front().serialized_summary == stored.serialized_summary;
     RunsSummary summary = deserialize_summary(replayed.front().serialized_summary);
@@ -69,44 +64,6 @@ bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
   } catch (const InvalidDesignError&) {
     return false;
   }
-}
-
-// Sentinels that `hash_simulated_blocks` returns instead of a hash.
-constexpr std::uint64_t kInterruptedHash = 0;
-constexpr std::uint64_t kInvalidDesignHash = 1;
-
-/// Returns a hash of a design's first block or, if `across_builds`, of several blocks.
-std::uint64_t hash_simulated_blocks(DesignCache& designs, std::uint32_t design, bool across_builds,
-                                    const std::atomic<bool>& interrupted) {
-  try {
-    const auto compiled = designs.get(design);
-    std::vector<std::uint32_t> blocks{0};
-    while (across_builds && blocks.size() < kBlocksComparedAcrossBuilds &&
-           blocks.size() * kRunsPerBlock < designs.max_runs()) {
-      blocks.push_back(static_cast<std::uint32_t>(blocks.size()));
-    }
-    if (across_builds && samples_rare_events(compiled->campaign.sampling)) {
-      blocks.push_back(kFirstRareEventBlock);
-    }
-    StudyWorker worker(designs);
-    std::string bytes;
-    for (const std::uint32_t block : blocks) {
-      for (const SerializedBlockResult& simulated :
-           worker.simulate_blocks(design, block, 1, interrupted)) {
-        bytes += simulated.serialized_summary;
-      }
-    }
-    return interrupted ? kInterruptedHash : stable_hash(bytes);
-  } catch (const InvalidDesignError&) {
-    return kInvalidDesignHash;
-  }
-}
-
-/// Returns the first rank whose value differs from that of rank 0, or 0 if none does.
-std::size_t first_rank_that_differs(const std::vector<std::uint64_t>& values) {
-  const auto it =
-      std::ranges::find_if(values, [&](std::uint64_t v) { return v != values.front(); });
-  return it == values.end() ? 0 : static_cast<std::size_t>(it - values.begin());
 }
 
 }  // namespace
@@ -126,13 +83,13 @@ std::vector<bool> verify_by_replay(DesignCache& designs,
       const std::size_t i = next++;
       const StoredDesignMetadata design =
           results[i].store.find_design(results[i].stored_design_index).value();
-      const std::vector<SerializedBlockResult> blocks = blocks_to_replay(results[i], design);
+      const std::vector<BlockResult> blocks = blocks_to_replay(results[i], design);
       lock.unlock();
-      const bool is_equal = design.is_of_this_release() &&
-                            std::ranges::all_of(blocks, [&](const SerializedBlockResult& block) {
-                              return replay_matches_stored_block(
-                                  designs, results[i].current_design_index, block, interrupted);
-                            });
+      const bool is_equal =
+          design.is_of_this_release() && std::ranges::all_of(blocks, [&](const BlockResult& block) {
+            return replay_matches_stored_block(designs, results[i].current_design_index, block,
+                                               interrupted);
+          });
       lock.lock();
       reproduced[i] = is_equal;
       const double share = static_cast<double>(++done) / static_cast<double>(results.size());
@@ -145,27 +102,6 @@ std::vector<bool> verify_by_replay(DesignCache& designs,
   for (std::future<void>& worker : workers) worker.get();
   if (interrupted && !results.empty()) throw ReplayInterrupted();
   return reproduced;
-}
-
-MpiRankConsistencyResult check_mpi_ranks_agree(DesignCache& designs,
-                                               const AllGatherFunction& gather,
-                                               const std::atomic<bool>& interrupted) {
-  const std::uint64_t build = stable_hash(build_id() + designs.base_topology().input_hash);
-  const bool is_one_build = first_rank_that_differs(gather(build)) == 0;
-  for (std::uint32_t d = 0; d < designs.size(); ++d) {
-    const std::vector<std::uint64_t> fingerprints =
-        gather(hash_simulated_blocks(designs, d, !is_one_build, interrupted));
-    if (contains(fingerprints, kInterruptedHash))
-      return {.mismatch_message = {}, .was_interrupted = true};
-    if (const std::size_t rank = first_rank_that_differs(fingerprints); rank != 0) {
-      return {
-          fmt::format("rank {} simulates design {} ({}) differently from rank 0\n"
-                      "hint: install the same build of nines on all nodes",
-                      rank, d + 1, designs.study().design_label(d))};
-    }
-    if (is_one_build && fingerprints.front() != kInvalidDesignHash) break;
-  }
-  return {};
 }
 
 }  // namespace nines

@@ -38,18 +38,4 @@ std::vector<bool> verify_by_replay(DesignCache& designs,
                                    const std::vector<StoredDesignLocation>& results,
                                    const ReplayVerificationOptions& options);
 
-/// An MPI all-gather: takes this rank's value, and returns the values of all ranks in rank order.
-using AllGatherFunction = std::function<std::vector<std::uint64_t>(std::uint64_t)>;
-
-struct MpiRankConsistencyResult {
-  std::string mismatch_message;  ///< empty if all ranks agree
-  bool was_interrupted = false;
-};
-
-/// Checks that all MPI ranks simulate identical first blocks. A collective call: every rank must
-/// make it. Compares one design if all ranks run the same build, and otherwise all designs.
-MpiRankConsistencyResult check_mpi_ranks_agree(DesignCache& designs,
-                                               const AllGatherFunction& gather,
-                                               const std::atomic<bool>& interrupted);
-
 }  // namespace nines

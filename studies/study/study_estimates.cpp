@@ -9,7 +9,8 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/estimate/named_estimates.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/run/stopping.hpp"
+#include "studies/study/stored_design.hpp"
 #include "studies/version/version.hpp"
 
 namespace nines {
@@ -59,7 +60,7 @@ std::vector<NamedEstimate> saved_rows_in_order_of(const std::vector<NamedEstimat
 
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
-    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design,
+    const std::function<void(const EstimatedDesign&, const DesignDriver&)>& on_design,
     FinishedEstimates finished) {
   if (const StoreShard shard = store.shard(); shard.count > 1) {
     throw StoreError(
@@ -68,7 +69,7 @@ StudyEstimates estimate_study(
                     store.path(), shard.number, shard.count, shell_quote_path(store.path())));
   }
   StudyEstimates study_estimates;
-  std::unique_ptr<DesignResultAccumulator> reference;
+  std::unique_ptr<DesignDriver> reference;
   Estimates reference_estimates;
   for (const StoredDesignMetadata& stored : store.designs()) {
     const std::size_t d = stored.index;
@@ -77,10 +78,11 @@ StudyEstimates estimate_study(
     if (stored.simulator_versions != version_with_commit())
       design.other_simulator_versions = stored.simulator_versions;
     design.is_of_this_release = stored.is_of_this_release();
-    std::unique_ptr<DesignResultAccumulator> result;
+    std::unique_ptr<DesignDriver> result;
     try {
-      result = std::make_unique<DesignResultAccumulator>(designs.get(d));
-      result->add_stored_blocks(store, static_cast<std::uint32_t>(d));
+      result = std::make_unique<DesignDriver>(designs.get(d));
+      design.is_complete = resume_study_design(*result, store, static_cast<std::uint32_t>(d));
+      result->stop(StopReason::interrupt);
       if (designs.study().solved_form && result->has_figures())
         design.estimates = result->assessment();
     } catch (const InvalidDesignError& error) {
@@ -89,17 +91,15 @@ StudyEstimates estimate_study(
       continue;
     }
     design.runs = result->summary().runs;
-    design.is_complete = result->is_done();
-    design.stop_reason = result->stop_reason();
+    if (design.is_complete) design.stop_reason = result->outcome().stop_reason;
     study_estimates.is_complete = study_estimates.is_complete && design.is_complete;
     if (design.runs > 0) {
-      const CompiledDesign& compiled = result->compiled_design();
-      std::optional<CampaignOutcome> check;
+      const CompiledDesign& compiled = result->design();
       if (design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
-        check = check_for_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
-                                      result->outcome());
+        result->request_rare_cause_check();
+        run_drivers({result.get()}, {});
       }
-      design.estimates = result->assessment(EstimateDetail::all, std::move(check));
+      design.estimates = result->assessment();
       if (stored.stop_reason && finished == FinishedEstimates::as_saved) {
         std::vector<NamedEstimate> saved = store.saved_estimates(stored.index);
         restore_estimates(*compiled.system->model, saved, design.estimates);
@@ -107,10 +107,10 @@ StudyEstimates estimate_study(
       }
     }
     const Estimates& compared = design.estimates;
-    if (reference && design.runs > 0 && reference->merged_block_count() > 0) {
+    if (reference && design.runs > 0 && reference->summary().runs > 0) {
       design.differences_from_reference = compute_measure_differences(
-          {*reference->compiled_design().system, reference_estimates, reference->per_block_means()},
-          {*result->compiled_design().system, compared, result->per_block_means()},
+          {*reference->design().system, reference_estimates, reference->block_means()},
+          {*result->design().system, compared, result->block_means()},
           designs.study().campaign.confidence);
     }
     if (reference && designs.study().solved_form)
@@ -140,13 +140,12 @@ std::string StudyEstimates::format_other_simulator_versions() const {
   return fmt::format("{}", fmt::join(names, "; "));
 }
 
-std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
-                                         const DesignResultAccumulator& result) {
-  const CompiledDesign& compiled = result.compiled_design();
+std::vector<NamedEstimate> rows_to_store(const DesignCache& designs, const DesignDriver& result) {
+  const CompiledDesign& compiled = result.design();
   std::optional<CampaignOutcome> check;
   if (designs.size() <= kMaxDesignsForRareCauseCheck &&
       should_check_for_rare_causes(*compiled.system, compiled.campaign, result.outcome()))
-    check.emplace(result.outcome()).branch_plan = nullptr;  // as if it had found nothing
+    check.emplace(result.outcome()).rare_event_sampling = RareEventSampling::nothing_to_force;
   return flatten_assessment(result.assessment(EstimateDetail::all, std::move(check)));
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "studies/assessment/assessment.hpp"
-#include "studies/study/results.hpp"
+#include "studies/run/design_driver.hpp"
 #include "studies/study/study_scheduler.hpp"
 
 namespace nines {
@@ -42,17 +42,15 @@ struct StudyEstimates {
 enum class FinishedEstimates : unsigned char { as_saved, recomputed };
 
 /// Merges the blocks of each design in a store. Calls `on_design` while that design's
-/// `DesignResultAccumulator` still exists. Throws `StoreError` if the store holds only one shard.
+/// `DesignDriver` still exists. Throws `StoreError` if the store holds only one shard.
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
-    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design =
-        {},
+    const std::function<void(const EstimatedDesign&, const DesignDriver&)>& on_design = {},
     FinishedEstimates finished = FinishedEstimates::as_saved);
 
 /// Returns the rows that a store keeps of a design. It simulates nothing, so the warnings of a
 /// check for rare causes come only with an export.
-std::vector<NamedEstimate> rows_to_store(const DesignCache& designs,
-                                         const DesignResultAccumulator& result);
+std::vector<NamedEstimate> rows_to_store(const DesignCache& designs, const DesignDriver& result);
 
 /// Returns the rows that exports list of a design.
 std::vector<NamedEstimate> rows_to_export(const Study& study, const EstimatedDesign& design);

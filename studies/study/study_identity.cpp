@@ -53,9 +53,8 @@ bool have_compatible_blocks(const LoadedStudy& a, const LoadedStudy& b) {
 
 bool have_same_stopping_rule(const Campaign& a, const Campaign& b) {
   return a.runs == b.runs && a.precision == b.precision &&
-         a.precision_measure == b.precision_measure && a.sampling == b.sampling &&
-         a.confidence == b.confidence &&
-         a.has_brief_rare_event_sampling == b.has_brief_rare_event_sampling;
+         a.precision_measure == b.precision_measure && a.effort == b.effort &&
+         a.confidence == b.confidence;
 }
 
 StudyChange change_since(StudySourceTexts stored, const LoadedStudy& current) {

@@ -221,6 +221,9 @@ LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
   }
   loaded.diagnostics = diagnostics.sorted();
   if (!loaded.diagnostics.empty()) loaded.study.reset();
+  if (loaded.study && loaded.study->designs.size() > 1 &&
+      loaded.study->campaign.effort == Effort::thorough)
+    loaded.study->campaign.effort = Effort::sweep;
   if (loaded.study && loaded.study->has_default_horizon && !loaded.study->solved_form)
     cover_periods_of_designs(*loaded.base_topology, *loaded.study);
   return loaded;

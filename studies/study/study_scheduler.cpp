@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "studies/study/stored_design.hpp"
 #include "studies/study/study_estimates.hpp"
 
 namespace nines {
@@ -15,16 +16,17 @@ constexpr std::uint32_t kBlocksPerStripe = 16;  // consecutive blocks that go to
 StudyScheduler::StudyScheduler(
     DesignCache& designs, Store* store, const StoreShard& shard,
     std::function<void(const StudyProgress&)> on_progress,
-    std::function<void(std::size_t, std::unique_ptr<DesignResultAccumulator>)> on_design_done)
+    std::function<void(std::size_t, std::unique_ptr<DesignDriver>)> on_design_done)
     : designs_(designs), store_(store), shard_(shard), on_design_done_(std::move(on_design_done)) {
   const Campaign& campaign = designs_.study().campaign;
   design_states_.resize(designs_.size());
-  max_blocks_per_design_ =
-      static_cast<std::uint32_t>((campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock);
+  max_blocks_per_design_ = campaign.effort == Effort::standard
+                               ? kFirstRareEventBlock
+                               : RunLayout{campaign.runs}.blocks_before(campaign.runs);
   // If the number of runs depends on their results, one shard must simulate the whole design.
-  const bool has_run_count = !campaign.precision && !designs_.study().solved_form;
-  is_sharded_by_block_ =
-      shard_.count > 1 && has_run_count && !samples_rare_events(campaign.sampling);
+  const bool has_run_count =
+      campaign.effort == Effort::fixed_runs && !campaign.precision && !designs_.study().solved_form;
+  is_sharded_by_block_ = shard_.count > 1 && has_run_count;
   std::uint64_t total_blocks = 0;
   for (std::uint32_t d = 0; d < design_states_.size(); ++d) {
     for (std::uint32_t b = 0; is_sharded_by_block_ && b < max_blocks_per_design_; ++b) {
@@ -64,9 +66,9 @@ void StudyScheduler::start_design(std::uint32_t d) {
   DesignProgress& design = design_states_[d];
   design.is_started = true;
   try {
-    auto compiled = designs_.get(d);
+    const DesignPtr& compiled = design.compiled = designs_.get(d);
     if (!is_sharded_by_block_) {
-      design.result = std::make_unique<DesignResultAccumulator>(std::move(compiled));
+      design.result = std::make_unique<DesignDriver>(compiled);
     } else if (is_in_shard(d, 0) && wants_event_trials(compiled->campaign) &&
                (store_ == nullptr || !store_->find_block(d, kEventTrialBlock))) {
       design.must_assign_event_trials = true;
@@ -76,9 +78,10 @@ void StudyScheduler::start_design(std::uint32_t d) {
     skip_invalid_design(d);
     return;
   }
+  if (design.result && store_ == nullptr) start_study_design(*design.result);
   if (store_ == nullptr) return;
-  if (design.result) design.result->add_stored_blocks(*store_, d);
-  store_->for_each_block(d, [&](const SerializedBlockResult& block) {
+  if (design.result) resume_study_design(*design.result, *store_, d);
+  store_->for_each_block(d, [&](const BlockResult& block) {
     if (block.block_index >= max_blocks_per_design_) return;
     design.is_block_stored.resize(
         std::max<std::size_t>(design.is_block_stored.size(), block.block_index + 1));
@@ -88,7 +91,8 @@ void StudyScheduler::start_design(std::uint32_t d) {
     progress_.runs_done += block.runs;
     if (is_sharded_by_block_) --design.blocks_left;
   });
-  if (design.result ? design.result->is_done() : design.blocks_left == 0) finish_design(d);
+  if (design.result ? !design.result->has_pending_blocks() : design.blocks_left == 0)
+    finish_design(d);
 }
 
 /// Trusts the store's mark that a design is finished, even if this version would simulate more.
@@ -118,9 +122,10 @@ void StudyScheduler::finish_design(std::uint32_t d) {
   design.is_done = true;
   ++progress_.designs_done;
   if (design.result && store_ != nullptr && store_->is_writable()) {
-    const char* reason = designs_.study().solved_form                            ? "solved"
-                         : design.result->stop_reason() == StopReason::precision ? "precision"
-                                                                                 : "runs";
+    const char* reason = designs_.study().solved_form ? "solved"
+                         : design.result->outcome().stop_reason == StopReason::precision
+                             ? "precision"
+                             : "runs";
     try {
       store_->finish_design(d, reason, rows_to_store(designs_, *design.result));
     } catch (const InvalidDesignError&) {
@@ -129,6 +134,7 @@ void StudyScheduler::finish_design(std::uint32_t d) {
   }
   if (design.result && on_design_done_) on_design_done_(d, std::move(design.result));
   design.result.reset();
+  design.compiled = nullptr;
   design.is_block_stored.clear();
   while (first_unfinished_design_ < design_states_.size() &&
          design_states_[first_unfinished_design_].is_done)
@@ -147,7 +153,7 @@ std::optional<BlockAssignment> StudyScheduler::next_assignment(std::uint32_t max
       continue;
     }
     if (std::exchange(design.must_assign_event_trials, false))
-      return BlockAssignment{d, kEventTrialBlock, 1};
+      return BlockAssignment{design.compiled, d, kEventTrialBlock, 1};
     const std::uint32_t limit = max_blocks_per_design_;
     const auto is_needed = [&](std::uint32_t block) {
       const bool is_stored = block < design.is_block_stored.size() && design.is_block_stored[block];
@@ -155,7 +161,7 @@ std::optional<BlockAssignment> StudyScheduler::next_assignment(std::uint32_t max
     };
     while (design.next_block < limit && !is_needed(design.next_block)) ++design.next_block;
     if (design.next_block >= limit) continue;
-    BlockAssignment assignment{d, design.next_block, 0};
+    BlockAssignment assignment{design.compiled, d, design.next_block, 0};
     while (design.next_block < limit && assignment.block_count < max_blocks &&
            is_needed(design.next_block)) {
       ++design.next_block;
@@ -166,13 +172,12 @@ std::optional<BlockAssignment> StudyScheduler::next_assignment(std::uint32_t max
   return std::nullopt;
 }
 
-void StudyScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
-  if (blocks.empty()) return;
+void StudyScheduler::accept_simulated_blocks(std::vector<BlockResult> blocks) {
   if (store_ != nullptr) store_->add_blocks(blocks);
   const std::uint32_t d = blocks.front().design_index;
   DesignProgress& design = design_states_[d];
   CHECK(design.is_started && !design.is_done, "block of design {}", d);
-  for (const SerializedBlockResult& block : blocks) {
+  for (const BlockResult& block : blocks) {
     progress_.blocks_done += block.block_index < kFirstRareEventBlock ? 1 : 0;
     progress_.runs_done += block.runs;
     if (design.result) {
@@ -181,7 +186,7 @@ void StudyScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> 
       --design.blocks_left;
     }
   }
-  if (design.result ? design.result->is_done() : design.blocks_left == 0) {
+  if (design.result ? !design.result->has_pending_blocks() : design.blocks_left == 0) {
     finish_design(d);
   } else if (on_progress_) {
     on_progress_(progress_);

@@ -21,15 +21,17 @@ std::multimap<std::string, std::uint32_t> designs_by_key(const LoadedStudy& stud
 
 /// Returns a filter for the blocks that `campaign` would simulate. The last may have fewer runs.
 BlockFilter make_block_filter(const Campaign& stored, const Campaign& campaign) {
-  return [runs = campaign.runs,
+  return [runs = campaign.runs, is_standard = stored.effort == Effort::standard,
+          stays_standard = campaign.effort == Effort::standard,
           samples_rare =
-              samples_rare_events(campaign.sampling) &&
-              stored.has_brief_rare_event_sampling == campaign.has_brief_rare_event_sampling,
+              samples_rare_events(campaign.effort) &&
+              has_brief_rare_event_sampling(stored) == has_brief_rare_event_sampling(campaign),
           has_same_confidence =
               stored.confidence == campaign.confidence](const StoredBlockMetadata& b) {
     if (b.index == kSolutionBlock) return true;
     if (b.index == kEventTrialBlock) return has_same_confidence;  // it holds intervals
-    if (b.runs == 0) return samples_rare;
+    if (b.runs == 0) return samples_rare && is_standard == stays_standard;
+    if (is_standard && stays_standard) return true;
     const std::uint64_t first = std::uint64_t{b.index} * kRunsPerBlock;
     return first < runs && b.runs == std::min<std::uint64_t>(kRunsPerBlock, runs - first);
   };
@@ -92,14 +94,12 @@ void mark_reproducible(std::vector<ResultReuseCandidate>& candidates, const Load
 
 bool are_all_blocks_in_current_study(const StoredDesignLocation& archived, const Store& store) {
   bool has_all = true;
-  archived.store.for_each_block(
-      archived.stored_design_index, [&](const SerializedBlockResult& block) {
-        const auto current =
-            has_all ? store.find_block(archived.current_design_index, block.block_index)
-                    : std::nullopt;
-        has_all = current && current->runs == block.runs &&
-                  current->serialized_summary == block.serialized_summary;
-      });
+  archived.store.for_each_block(archived.stored_design_index, [&](const BlockResult& block) {
+    const auto current =
+        has_all ? store.find_block(archived.current_design_index, block.block_index) : std::nullopt;
+    has_all = current && current->runs == block.runs &&
+              current->serialized_summary == block.serialized_summary;
+  });
   return has_all;
 }
 

@@ -86,7 +86,7 @@ std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
     const LazilyCompiledTopology& topology, const Campaign& campaign, const WarmUp& warm_up,
     const CampaignOutcome& nominal, bool may_change_cut_sets, const std::atomic<bool>& cancelled) {
   const System& system = topology.system();
-  const auto known = nominal.branch_plan.value_or(nullptr);
+  const auto& known = nominal.branch_plan;
   if (known && !may_change_cut_sets) {
     if (auto plan = adapt_branch_plan(system, campaign, warm_up, *known, cancelled)) return plan;
   }

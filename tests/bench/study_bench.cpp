@@ -16,7 +16,7 @@
 
 #include "studies/exact/exact.hpp"
 #include "studies/plan/plan.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/study_estimates.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/compiling/symmetry.hpp"
@@ -25,8 +25,6 @@ namespace nines {
 namespace {
 
 namespace fs = std::filesystem;
-
-const std::atomic<bool> kNotCancelled{false};
 
 double elapsed_s(const std::function<void()>& action) {
   const auto start = std::chrono::steady_clock::now();
@@ -143,7 +141,7 @@ int benchmark_design_selection(const std::string& folder) {
       study.campaign.seed = static_cast<std::uint64_t>(seed);
       DesignCache designs(loaded);
       PlanScheduler scheduler(designs, {});
-      run_on_threads(scheduler, designs, 0, kNotCancelled);
+      run_scheduler(scheduler, {0});
       const PlanResult result = scheduler.result();
       correct_count += result.is_conclusive &&
                                is_correct_design_choice(exact_designs, bound, result.chosen_index)
@@ -183,21 +181,21 @@ int benchmark_common_random_numbers() {
     if (name == "cheapest-web-shop") continue;  // too many design pairs; other studies cover it
     const LoadedStudy loaded = load_study_or_exit(study_library_path(name));
     DesignCache designs(loaded);
-    std::vector<std::unique_ptr<DesignResultAccumulator>> results(designs.size());
+    std::vector<std::unique_ptr<DesignDriver>> results(designs.size());
     StudyScheduler scheduler(designs, nullptr, {}, {},
-                             [&](std::size_t d, std::unique_ptr<DesignResultAccumulator> result) {
+                             [&](std::size_t d, std::unique_ptr<DesignDriver> result) {
                                results[d] = std::move(result);
                              });
-    run_on_threads(scheduler, designs, 0, kNotCancelled);
+    run_scheduler(scheduler, {0});
     std::vector<double> reductions;
     std::size_t constant_pairs = 0;  // pairs whose difference is the same in every block
     for (std::size_t a = 0; a < results.size(); ++a) {
       for (std::size_t b = a + 1; b < results.size(); ++b) {
-        for (std::size_t s = 0; s < results[a]->compiled_design().system->services.size(); ++s) {
+        for (std::size_t s = 0; s < results[a]->design().system->services.size(); ++s) {
           const auto factor =
-              variance_reduction(results[a]->per_block_means().rare_event_or_plain_means(
+              variance_reduction(results[a]->block_means().rare_event_or_plain_means(
                                      s, ComparedMeasure::unavailability),
-                                 results[b]->per_block_means().rare_event_or_plain_means(
+                                 results[b]->block_means().rare_event_or_plain_means(
                                      s, ComparedMeasure::unavailability));
           if (factor) {
             reductions.push_back(*factor);
@@ -243,12 +241,12 @@ void run_study(const LoadedStudy& loaded, unsigned thread_count, Store* result_s
   DesignCache designs(loaded);
   std::size_t estimate_count = 0;
   StudyScheduler scheduler(designs, result_store, {}, {},
-                           [&](std::size_t, std::unique_ptr<DesignResultAccumulator> result) {
+                           [&](std::size_t, std::unique_ptr<DesignDriver> result) {
                              if (result_store == nullptr) {
                                estimate_count += flatten_estimates(result->estimates()).size();
                              }
                            });
-  run_on_threads(scheduler, designs, thread_count, kNotCancelled);
+  run_scheduler(scheduler, {thread_count});
 }
 
 int benchmark_two_core_speedup() {

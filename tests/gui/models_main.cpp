@@ -42,8 +42,5 @@ int main(int argc, char** argv) {
   test::wait_for([&] { return plan.purchase_analysis() != nullptr || !plan.is_running(); });
   if (plan.purchase_analysis() == nullptr) return 1;
   print_todays_design("GUI plan", *plan.purchase_analysis());
-  // The report has further runs of its own. Its sensitivity analysis, which follows, adds no
-  // figure.
-  test::wait_for([&] { return plan.purchase_analysis()->comparison_runs_per_design > 0; });
   print_todays_design("purchase report", *plan.purchase_analysis());
 }

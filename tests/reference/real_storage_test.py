@@ -22,7 +22,6 @@ import uuid
 import rados
 
 PATIENCE_S = 15  # for a request
-RECOVERY_S = 15  # for a server that has started to get its data
 ORDERS = ["stop 1, stop 2, start 2, start 1",
           "stop 1, stop 2, start 1, start 2",
           "stop 1, wipe 2, start 1, start 2",
@@ -96,6 +95,7 @@ class Cluster(contextlib.AbstractContextManager):
 
 class Ceph(Cluster):
     HOSTS, OBJECTS = 3, 24
+    RECOVERY_S = 15  # for a server that has started to get its data
     POOL = "policy: pool, monitors: 0, shards: 16, evicted_after: 1d, "
     RECIPES = {"three": POOL + "replicas: 3", "two": POOL + "replicas: 2",
                "coded": POOL + "parity: 1, set_size: 3"}
@@ -178,6 +178,7 @@ cluster_addr = 127.0.0.1
 class Minio(Cluster):
     """One server with four disks: in a container, MinIO refuses peers on loopback."""
     HOSTS, OBJECTS = 4, 2
+    RECOVERY_S = 35  # MinIO polls for blank disks, and took up to 24 s to use one
     RECIPES = {"half": "policy: raid, parity: 2, set_size: 4"}
     program = shutil.which("minio")
 
@@ -232,7 +233,7 @@ def observe(product, order):
         for number, (action, host) in enumerate([("start", None), *steps_of(order)]):
             if host:
                 getattr(cluster, action)(host)
-            time.sleep(RECOVERY_S if action == "start" else 3)
+            time.sleep(product.RECOVERY_S if action == "start" else 3)
             names = [f"{number}-{i}" for i in range(product.OBJECTS)]
             pending = {r: ([clients.submit(cluster.request, r, n, False) for n in acknowledged[r]],
                            [clients.submit(cluster.request, r, n, True) for n in names])

@@ -46,6 +46,8 @@ struct ResolvedDocument {
   std::vector<Diagnostic> unused_citation_warnings;
   /// Maps the offset of each catalogue entry in use to the `part` value that names it.
   std::map<std::uint32_t, SourceSpan> part_reference_by_catalogue_offset;
+  /// The contents of the files that its values name.
+  std::map<std::string, std::shared_ptr<const std::string>> data_files;
   std::vector<LocatedName> names_in_layout_section;
   std::vector<std::string> declared_group_names;  ///< includes invalid groups, unlike `sections`
   bool has_invalid_components = false;            ///< those components are not in `sections`

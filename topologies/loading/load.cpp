@@ -170,8 +170,9 @@ LoadResult load_parsed_document(SourceText source, YamlValue node, ReferencedDat
     loaded.errors = diagnostics.sorted();
     return loaded;
   }
-  Topology topology =
-      build_topology(resolve_document(root, diagnostics, loaded.data_files), diagnostics);
+  ResolvedDocument resolved = resolve_document(root, diagnostics, loaded.data_files);
+  resolved.data_files = loaded.data_files.contents;
+  Topology topology = build_topology(std::move(resolved), diagnostics);
   topology.name = std::filesystem::path(loaded.source.path()).stem().string();
   if (!diagnostics.empty()) {
     break_group_cycles(topology);
@@ -221,6 +222,18 @@ LoadResult load_topology(std::string path, std::string text, ReferencedDataFiles
 LoadResult load_topology(SourceText source, YamlValue root, ReferencedDataFiles files) {
   return load_parsed_document(std::move(source), std::move(root), std::move(files), {},
                               ComputeHash::yes);
+}
+
+Topology reload_expanded_topology(std::string text, ReferencedDataFiles files) {
+  Diagnostics diagnostics;
+  const SourceText source("expanded topology", std::move(text));
+  YamlValue root = parse_yaml(source, diagnostics);
+  expand_short_forms(root);
+  ResolvedDocument resolved = resolve_document(root, diagnostics, files);
+  if (!diagnostics.empty())
+    throw std::runtime_error(format_diagnostics(diagnostics.sorted(), source));
+  resolved.data_files = std::move(files.contents);
+  return build_topology_unchecked(std::move(resolved));
 }
 
 LoadResult load_topology_file(const std::string& path, ComputeHash hashing) {

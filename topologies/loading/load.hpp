@@ -46,6 +46,11 @@ LoadResult load_topology(std::string path, std::string text, ReferencedDataFiles
 /// Checks and resolves a document that is already parsed, and may have been edited since.
 LoadResult load_topology(SourceText source, YamlValue root, ReferencedDataFiles files);
 
+/// Loads the output of `to_expanded_yaml_text`. It validates nothing, because a topology with
+/// typical values or fewer events may have keys without effect. Throws std::runtime_error on other
+/// text.
+Topology reload_expanded_topology(std::string text, ReferencedDataFiles files);
+
 /// Loads a topology from a file. Throws std::runtime_error with the path and the system's error
 /// message if the file cannot be read.
 LoadResult load_topology_file(const std::string& path, ComputeHash hashing = ComputeHash::yes);

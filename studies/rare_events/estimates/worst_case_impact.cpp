@@ -59,7 +59,7 @@ std::vector<UnsampledSourceWorstCase> worst_cases_of_overlaps(const RareEventSou
 std::vector<UnsampledSourceWorstCase> worst_cases_of_unsampled_sources(
     const System& system, const Campaign& campaign, const CampaignOutcome& outcome) {
   const bool may_have_overlaps =
-      system.has_maintenance_or_experiments && samples_rare_events(campaign.sampling);
+      system.has_maintenance_or_experiments && samples_rare_events(campaign.effort);
   if (!(outcome.needs_rare_cause_check || may_have_overlaps) || outcome.summary.runs == 0)
     return {};
   const RareEventSourceList sources(system);

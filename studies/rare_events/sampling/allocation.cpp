@@ -64,8 +64,8 @@ BranchBudgetAllocator::BranchBudgetAllocator(const System& system, const Campaig
     : random_sources_(sources),
       episode_rules_(rules),
       impairment_type_count_(sources.impairment_type_count()),
-      coverage_cpu_ratio_(campaign.has_brief_rare_event_sampling ? kBriefCoverageBranchCpuRatio
-                                                                 : kCoverageBranchCpuRatio),
+      coverage_cpu_ratio_(has_brief_rare_event_sampling(campaign) ? kBriefCoverageBranchCpuRatio
+                                                                  : kCoverageBranchCpuRatio),
       guessed_cpu_per_branch_us_(1.0 + 20.0 * cpu_per_event_us(system) +
                                  0.005 * static_cast<double>(system.model->event_source_count())),
       strata_(impairment_type_count_ + sources.size()),

@@ -64,8 +64,8 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
   const double events =
       draw_rates.events_per_run * (1.0 + warm_up.mean_length_s() / campaign.horizon_s);
   const double trunk_us = run_setup_cpu_us(*system.model) + events * cpu_per_event_us(system);
-  const double block_us = campaign.has_brief_rare_event_sampling ? kTrunkCpuBudgetPerBriefBlock_us
-                                                                 : kTrunkCpuBudgetPerBlock_us;
+  const double block_us = has_brief_rare_event_sampling(campaign) ? kTrunkCpuBudgetPerBriefBlock_us
+                                                                  : kTrunkCpuBudgetPerBlock_us;
   plan.runs_per_block = static_cast<std::uint32_t>(
       std::clamp<double>(block_us / trunk_us, kMinRunsPerBlock, kRunsPerBlock));
   plan.pilot_cpu_per_thinning_us = trunk_us > kSlowRunCpu_us
@@ -206,11 +206,12 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
   BranchBudgetAllocator allocator(system, campaign, sources, plan.rules);
   std::uint32_t first_run = kFirstBranchPilotRunNumber;
   // A coarse precision needs about three blocks, and the pilot should not take longer than they do.
-  const bool is_coarse = campaign.skips_minimum_work && campaign.has_brief_rare_event_sampling;
+  const bool is_coarse =
+      campaign.effort == Effort::sweep && has_brief_rare_event_sampling(campaign);
   const std::uint32_t max_pilot_runs = is_coarse ? kRunsPerBlock : kMaxPilotRuns;
   for (const double cpu_budget_us : {kFirstPilotCpuBudget_us, kSecondPilotCpuBudget_us}) {
     const PilotPhase phase{std::exchange(first_run, first_run + kMaxPilotRuns),
-                           (campaign.has_brief_rare_event_sampling ? 0.5 : 1.0) * cpu_budget_us,
+                           (has_brief_rare_event_sampling(campaign) ? 0.5 : 1.0) * cpu_budget_us,
                            1e6 * max_cpu_s, max_pilot_runs};
     if (!run_branch_pilot(system, campaign, warm_up, phase, allocator, plan, cancelled))
       return std::nullopt;

@@ -301,7 +301,7 @@ void add_structural_cut_sets(const Topology& topology, const System& system,
                              FailureSets& sets) {
   // The blocks of stored studies depend on the plan, so only the default campaign looks further.
   const std::size_t max_lowest_order =
-      campaign.sampling == Sampling::as_needed ? FailureSets::kMaxSetSize : 0;
+      is_limited_to_seconds(campaign.effort) ? FailureSets::kMaxSetSize : 0;
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     for (const CutSet& cut : small_cut_sets(topology, system, s, max_lowest_order, &cancelled))
       sets.add(ImpactIndexer::downtime_index(s), cut);

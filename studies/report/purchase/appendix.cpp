@@ -337,7 +337,7 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
   for (const CandidateDesign& design : p.purchase.designs) designs.push_back(&design);
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
     return std::tuple(d != p.best_design(), d != p.design_at(p.purchase.runner_up_index),
-                      !d->was_resimulated, !d->has_estimates(), d->costs.total.value);
+                      !d->is_leading, !d->has_estimates(), d->costs.total.value);
   });
   std::vector<std::string> headers{"",
                                    i18n("Purchase"),
@@ -376,13 +376,8 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
 MethodRows plan_method_rows(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
-  std::string runs = i18n("{1} runs of {0} to choose", p.period_text(purchase.horizon_s),
-                          format_integer(purchase.plan_run_count));
-  if (purchase.comparison_runs_per_design > 0) {
-    runs += i18n(", then {0} per finalist ({1} of the designs)",
-                 format_integer(purchase.comparison_runs_per_design),
-                 std::ranges::count_if(purchase.designs, &CandidateDesign::was_resimulated));
-  }
+  const std::string runs = i18n("{1} runs of {0} to choose", p.period_text(purchase.horizon_s),
+                                format_integer(purchase.plan_run_count));
   MethodRows rows{
       {i18n("Method"),
        i18n("Simulation. Components with the same name fail at the same times in all designs. "

@@ -225,10 +225,8 @@ PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
   const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) {
-    const bool is_shown = design.was_resimulated || (p.purchase.comparison_runs_per_design == 0 &&
-                                                     design.assessment.is_pareto_optimal);
-    const bool is_leading = &design == p.best_design() || &design == runner_up;
-    if (design.has_estimates() && (is_shown || is_leading)) designs.push_back(&design);
+    if (design.has_estimates() && (design.is_leading || &design == runner_up))
+      designs.push_back(&design);
   }
   if (designs.size() < 2) return {};
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {

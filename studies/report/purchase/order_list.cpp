@@ -104,9 +104,9 @@ std::optional<Estimate> data_losses_of(const CandidateDesign& design) {
   return sum;
 }
 
-bool is_down_less(const CandidateDesign& a, const CandidateDesign& b) {
-  return a.downtime_per_year_s.high < b.downtime_per_year_s.low;
-}
+/// These compare `other` with the chosen design, by their paired runs if there are any.
+bool is_down_less(const CandidateDesign& other) { return other.downtime_vs_best_s.high < 0; }
+bool is_down_more(const CandidateDesign& other) { return other.downtime_vs_best_s.low > 0; }
 
 bool loses_data_less_often(const CandidateDesign& a, const CandidateDesign& b) {
   const std::optional<Estimate> of_a = data_losses_of(a), of_b = data_losses_of(b);
@@ -122,7 +122,7 @@ std::string effect_text(const Localiser& i18n, const CandidateDesign& chosen,
   if (other.verdict() == Verdict::missed) texts.push_back(i18n("misses an objective"));
   if (other.verdict() == Verdict::not_shown)
     texts.push_back(i18n("is not shown to meet the objectives"));
-  if (is_down_less(chosen, other) || is_down_less(other, chosen)) {
+  if (is_down_more(other) || is_down_less(other)) {
     texts.push_back(i18n("down {} a year instead of {}",
                          i18n.rough_duration(other.downtime_per_year_s.value),
                          i18n.rough_duration(chosen.downtime_per_year_s.value)));
@@ -232,9 +232,9 @@ SummaryLines neighbour_notes(const Localiser& i18n, const PurchaseAnalysis& purc
     if (!design.has_estimates()) continue;
     if (extra(&design) < -0.5 && (cheaper == nullptr || extra(&design) > extra(cheaper)))
       cheaper = &design;
-    const bool is_safer = design.verdict() == Verdict::met && !is_down_less(chosen, design) &&
+    const bool is_safer = design.verdict() == Verdict::met && !is_down_more(design) &&
                           !loses_data_less_often(chosen, design) &&
-                          (is_down_less(design, chosen) || loses_data_less_often(design, chosen));
+                          (is_down_less(design) || loses_data_less_often(design, chosen));
     if (is_safer && extra(&design) > 0.5 && (safer == nullptr || extra(&design) < extra(safer)))
       safer = &design;
   }

@@ -291,7 +291,7 @@ std::string PurchaseReportFormatter::short_design_name(const CandidateDesign& de
 std::string PurchaseReportFormatter::assumption_name(const InputAssumption& assumption) const {
   std::vector<const Topology*> topologies{best_design()->compiled->topology.get()};
   for (const CandidateDesign& design : purchase.designs) {
-    if (design.was_resimulated) topologies.push_back(design.compiled->topology.get());
+    if (design.is_leading) topologies.push_back(design.compiled->topology.get());
   }
   return escape_html(input_name(i18n, assumption.input, topologies));
 }

@@ -17,13 +17,10 @@ namespace {
 std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const CandidateDesign& chosen,
                                 const AnsiStyle& style) {
   const LifetimeCosts& c = chosen.costs;
-  const std::string note = chosen.was_resimulated
-                               ? ", from " + format_count(chosen.assessment.runs, "additional run")
-                               : "";
   std::string out = "\n" +
                     style.bold(fmt::format("Design {} over {}", chosen.assessment.design_index + 1,
                                            format_period(purchase.asset_lifetime_s))) +
-                    style.faint(note) + "\n";
+                    "\n";
   const auto add = [&](const char* label, const Estimate& e, const std::string& suffix = "") {
     if (!(e.high > 0)) return;
     out += labelled_line(label, format_money(e.value) + " " + purchase.currency +

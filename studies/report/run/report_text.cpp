@@ -153,7 +153,7 @@ std::string first_outage_text(const ServiceEstimates& s, const AnsiStyle& style)
 
 /// Suggests the option that would sample more rare outages, given the options already in use.
 std::string more_runs_hint(const RunReportData& report, const ServiceEstimates& s) {
-  if (!samples_rare_events(report.campaign.sampling) && !report.campaign.precision)
+  if (!samples_rare_events(report.campaign.effort) && !report.campaign.precision)
     return "leave out --runs and --no-rare-events";
   if (!report.campaign.precision) return "add --precision 5%";
   if (s.rare_event_runs > 0) return "allow more time";

@@ -38,7 +38,7 @@ PurchaseAnalysis analyse_run(const RunReportContent& content) {
                                   report.estimates, report.outcome.summary);
   if (has_page_for_approval(report) && report.outcome.summary.runs >= kMinRunsForYearForecast &&
       !campaign.time_limit_s)
-    simulate_year_forecasts(analysis, {campaign.threads, campaign.interrupted});
+    simulate_year_forecasts(analysis, {workers_of(campaign)});
   return analysis;
 }
 

@@ -101,7 +101,7 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                      SummaryTone::warning});
   }
   const auto lacking = std::ranges::count_if(designs, needs_rare_event_sampling);
-  if (lacking > 0 && !samples_rare_events(loaded.study->campaign.sampling) &&
+  if (lacking > 0 && !samples_rare_events(loaded.study->campaign.effort) &&
       loaded.study->event_selection.only_experiment_name.empty()) {
     lines.push_back({"Warning",
                      fmt::format("rare causes may be missing in {} of {}; to sample them, write "

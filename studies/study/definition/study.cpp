@@ -553,17 +553,8 @@ class StudyReader {
     }
     study.has_default_horizon = period == StudyPeriod::lifetime && !campaign.steady_state &&
                                 !s.is_explicit("horizon") && !s.has("experiment");
-    if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&
-        !s.has("experiment")) {
-      campaign.sampling = Sampling::with_rare_events;
-    }
-    if (s.has("runs")) campaign.runs = static_cast<std::uint64_t>(s.number("runs"));
     if (s.has("precision")) {
       campaign.precision = s.number("precision");
-      if (!s.has("runs")) campaign.runs = kMaxRunsPerDesign;
-      campaign.skips_minimum_work = true;
-      campaign.has_brief_rare_event_sampling = campaign.sampling == Sampling::with_rare_events &&
-                                               *campaign.precision >= kCoarsePrecision;
       if (s.has("precision_of"))
         campaign.precision_measure = resolve_measure_key(s.text("precision_of"));
     } else if (s.has("precision_of")) {
@@ -571,8 +562,15 @@ class StudyReader {
                              "'precision_of' has no effect without 'precision'",
                              write_hint("precision: 5 %"));
     }
-    // Round up to whole blocks, so that all blocks have equal weight in paired differences.
-    campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
+    const bool is_plain = loaded_study_.texts.rare_event_sampling_disabled || s.has("experiment");
+    choose_effort(
+        campaign,
+        s.has("runs") ? std::optional(static_cast<std::uint64_t>(s.number("runs"))) : std::nullopt,
+        is_plain ? RareEvents::off : RareEvents::sampled);
+    // Shards can share the blocks of a fixed number of runs, and paired blocks have equal weights.
+    if (campaign.effort == Effort::plain_runs) campaign.effort = Effort::fixed_runs;
+    if (campaign.effort == Effort::fixed_runs)
+      campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
     if (s.is_explicit("horizon")) campaign.horizon_s = s.number("horizon");
     read_event_selection(study);
     if (s.has("seed")) campaign.seed = static_cast<std::uint64_t>(s.number("seed"));
@@ -586,7 +584,7 @@ class StudyReader {
     }
     study.solved_form = settings_.boolean("memoryless") ? DistributionForm::memoryless
                                                         : DistributionForm::as_written;
-    study.campaign.sampling = Sampling::fixed_run_count;
+    study.campaign.effort = Effort::fixed_runs;
     study.campaign.steady_state = true;
     for (const char* key :
          {"runs", "precision", "horizon", "confidence", "steady_state", "experiment"})

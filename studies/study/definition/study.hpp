@@ -1,8 +1,8 @@
 // Study: a simulation experiment on one base topology. Each design is one combination of factor
 // levels, and is simulated in blocks of runs.
 //
-// Start here. A `RunBlockScheduler` hands out blocks, runner.hpp simulates them on threads or MPI
-// ranks, store/ saves them in SQLite, and study_estimates.hpp turns them into estimates.
+// Start here. A `RunBlockScheduler` hands out blocks, run/runner.hpp simulates them,
+// store/ saves them in SQLite, and study_estimates.hpp turns them into estimates.
 #pragma once
 
 #include <algorithm>
@@ -53,6 +53,7 @@ struct PlanSettings {
   std::string cost_tolerance_text;       ///< as written, with its currency
   std::uint64_t max_runs_per_design = 0;
   std::optional<double> horizon_s;  ///< nullopt: `PlanHorizon` chooses the length of a run
+  std::optional<double> precision;  ///< of the figures of the designs that are shown
   bool operator==(const PlanSettings&) const = default;
 };
 
@@ -127,7 +128,7 @@ enum class StudyPeriod : std::uint8_t {
 };
 inline constexpr std::array kStudyPeriodKeys{"first year", "lifetime", "steady state"};
 
-/// The source texts of a study. A store saves them, and rank 0 broadcasts them to the other ranks.
+/// The source texts of a study. A store saves them.
 struct StudySourceTexts {
   std::string study_path;
   std::string study_text;
@@ -142,6 +143,7 @@ struct StudySourceTexts {
   StudyPeriod period = StudyPeriod::lifetime;
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
+  std::optional<double> plan_horizon_s;  ///< of `nines plan --horizon`
 
   /// Returns the paths of the files that the texts were read from.
   std::vector<std::string> paths() const;
@@ -171,8 +173,6 @@ struct LoadedStudy {
   std::vector<Diagnostic> table_warnings = {};
 };
 
-/// From this precision up, tuning the rare-event sampling in full would take longer than it saves.
-inline constexpr double kCoarsePrecision = 0.05;
 inline constexpr std::size_t kMaxDesigns = 100'000;
 inline constexpr std::uint64_t kMaxRunsPerDesign = kMaxRuns;
 

@@ -12,7 +12,8 @@
 namespace nines::store {
 namespace {
 
-constexpr int kApplicationId = 0x6E696E65;  // "nine" in ASCII
+constexpr int kApplicationId = 0x6E696E65;            // "nine" in ASCII
+constexpr int kBlockStoreApplicationId = 0x6E696E62;  // "ninb"
 
 // For the encoding of `block.summary`, see models/measures/summary_bytes.hpp.
 constexpr const char* kStudyTablesSql = R"(
@@ -96,9 +97,23 @@ CREATE TABLE archived_estimate(
 ) WITHOUT ROWID;
 )";
 
-}  // namespace
+constexpr const char* kBlockStoreTablesSql = R"(
+CREATE TABLE block(
+  design TEXT NOT NULL,         -- the build of nines, and a hash of the design's description
+  number INTEGER NOT NULL,
+  runs INTEGER NOT NULL,
+  summary BLOB NOT NULL,
+  response_times BLOB,          -- distributions that this summary and later ones name
+  PRIMARY KEY(design, number)
+);
+)";
 
-void check_file_header(const std::string& path) {
+struct FileHeader {
+  bool is_block_store = false;
+  std::uint32_t layout = 0;
+};
+
+FileHeader read_file_header(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
   if (!file) throw StoreError(fmt::format("{}: {}", path, std::strerror(errno)));
   std::array<char, 100> header{};
@@ -112,10 +127,37 @@ void check_file_header(const std::string& path) {
     }
     return value;
   };
-  if (read_big_endian(68) != kApplicationId) {
+  const bool is_block_store = read_big_endian(68) == kBlockStoreApplicationId;
+  if (!is_block_store && read_big_endian(68) != kApplicationId) {
     throw StoreError(fmt::format("{}: is an SQLite database, but not a nines store", path));
   }
-  check_layout(path, read_big_endian(60));
+  return {is_block_store, read_big_endian(60)};
+}
+
+}  // namespace
+
+void check_file_header(const std::string& path) {
+  const FileHeader header = read_file_header(path);
+  if (header.is_block_store) {
+    throw StoreError(
+        fmt::format("{}: holds the runs of a comparison, review or search, not a study\n"
+                    "hint: repeat that command with --store and this file",
+                    path));
+  }
+  check_layout(path, header.layout);
+}
+
+void check_block_store_header(const std::string& path) {
+  if (read_file_header(path).is_block_store) return;
+  throw StoreError(
+      fmt::format("{}: already exists; it holds the results of a study\nhint: use --store to "
+                  "choose another file",
+                  path));
+}
+
+void create_block_store_tables(const Database& database) {
+  database.execute(fmt::format("PRAGMA application_id = {};", kBlockStoreApplicationId));
+  database.execute(kBlockStoreTablesSql);
 }
 
 void check_layout(const std::string& path, std::int64_t layout) {

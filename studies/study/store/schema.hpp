@@ -5,6 +5,7 @@
 //  - version, machine: the release and the host that created the store.
 //  - study, topology, catalogue, table: the input texts. study_path and the like hold their paths.
 //  - plan: the seed, only in a store of `nines plan`, whose table `estimate` is empty.
+//  - plan_horizon_s: its `--horizon`, if any.
 //  - rare_events: 'sampled' or 'off'.
 #pragma once
 
@@ -27,5 +28,9 @@ void check_layout(const std::string& path, std::int64_t layout);
 /// Creates all tables of the current layout in an empty database.
 void create_tables(const Database& database);
 void create_archive_tables(const Database& database);
+
+/// The same for the file of a `BlockStore`.
+void check_block_store_header(const std::string& path);
+void create_block_store_tables(const Database& database);
 
 }  // namespace nines::store

@@ -19,6 +19,7 @@
 #include "studies/study/store/migration.hpp"
 #include "studies/study/store/schema.hpp"
 #include "studies/version/version.hpp"
+#include "topologies/language/quantity.hpp"
 
 namespace nines {
 namespace {
@@ -36,7 +37,7 @@ std::int64_t block_row_id(std::uint32_t design, std::uint32_t block) {
 }
 
 /// Reads a row with the columns id, runs and summary.
-SerializedBlockResult read_block_row(Statement& row) {
+BlockResult read_block_row(Statement& row) {
   const std::int64_t id = row.column_int(0);
   return {static_cast<std::uint32_t>((id >> 32) - 1),
           static_cast<std::uint32_t>(id),
@@ -232,6 +233,8 @@ StudySourceTexts Store::study_source_texts() const {
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
+  if (const auto horizon = find_setting("plan_horizon_s"))
+    texts.plan_horizon_s = parse_number(*horizon).value;
   Statement file = file_->database.prepare("SELECT name, content FROM file");
   while (file.step()) {
     texts.data_files.contents[file.column_text(0)] =
@@ -270,6 +273,8 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     set_setting("rare_events", texts.rare_event_sampling_disabled ? "off" : "sampled");
     set_setting("period", kStudyPeriodKeys.at(static_cast<std::size_t>(texts.period)));
     if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
+    if (texts.plan_horizon_s)
+      set_setting("plan_horizon_s", fmt::format("{}", *texts.plan_horizon_s));
     add_data_files(texts.data_files);
     database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();
     DCHECK(database.query_int("SELECT max(id) >> 32 FROM block") <= std::ssize(study.designs),
@@ -343,11 +348,11 @@ void Store::add_response_time_distributions(std::uint32_t design, const std::str
       .step();
 }
 
-void Store::add_blocks(const std::vector<SerializedBlockResult>& blocks) {
+void Store::add_blocks(const std::vector<BlockResult>& blocks) {
   Statement insert = file_->database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
   in_transaction([&] {
     std::optional<StoredDesignMetadata> last;
-    for (const SerializedBlockResult& block : blocks) {
+    for (const BlockResult& block : blocks) {
       DCHECK(block.runs <= kRunsPerBlock &&
                  (block.runs == 0) == (block.block_index >= kFirstRareEventBlock),
              "block {} has {} runs", block.block_index, block.runs);
@@ -415,8 +420,8 @@ void Store::for_each_response_time_distribution(
   while (query.step()) callback(query.column_text(0));
 }
 
-void Store::for_each_block(
-    std::uint32_t design, const std::function<void(const SerializedBlockResult&)>& callback) const {
+void Store::for_each_block(std::uint32_t design,
+                           const std::function<void(const BlockResult&)>& callback) const {
   Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
                                             " WHERE id BETWEEN ? AND ? ORDER BY id");
   query.bind_all(block_row_id(design, 0), block_row_id(design, kLastBlock));
@@ -437,8 +442,7 @@ std::vector<StoredBlockMetadata> Store::list_blocks(std::uint32_t design) const 
   return results;
 }
 
-std::optional<SerializedBlockResult> Store::find_block(std::uint32_t design,
-                                                       std::uint32_t block) const {
+std::optional<BlockResult> Store::find_block(std::uint32_t design, std::uint32_t block) const {
   Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
                                             " WHERE id = ?");
   return query.bind_all(block_row_id(design, block)).step() ? std::optional(read_block_row(query))
@@ -464,11 +468,10 @@ void Store::copy_design(const Store& source, std::uint32_t source_index, std::ui
   in_transaction([&] {
     save_design(target_design);
     Statement insert = database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
-    source.for_each_block(source_index, [&](const SerializedBlockResult& copied) {
+    source.for_each_block(source_index, [&](const BlockResult& copied) {
       if (filter && !filter({copied.block_index, copied.runs, copied.serialized_summary.size()}))
         return;
-      const std::optional<SerializedBlockResult> existing =
-          find_block(target_index, copied.block_index);
+      const std::optional<BlockResult> existing = find_block(target_index, copied.block_index);
       if (!existing) {
         insert
             .bind_all(block_row_id(target_index, copied.block_index), copied.runs,

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "studies/estimate/named_estimates.hpp"
+#include "studies/run/block_simulator.hpp"
 #include "studies/study/definition/study.hpp"
 
 namespace nines {
@@ -27,29 +28,6 @@ namespace nines {
 class StoreError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
-};
-
-/// Index of the first rare-event block. `SerializedBlockResult::runs` counts plain Monte Carlo
-/// runs, so it is 0 for these blocks. If their summary has no runs either, the design has no
-/// failures to sample.
-inline constexpr std::uint32_t kFirstRareEventBlock = 0xC0000000U;
-
-/// Index of the block that repeats plain block 0 with typical values. Its `runs` are 0, too.
-inline constexpr std::uint32_t kFirstTypicalBlock = 0xF0000000U;
-/// Index of the only block of a design that is solved: the output of `solve_into_block`.
-inline constexpr std::uint32_t kSolutionBlock = 0xFE000000U;
-/// Index of the block that holds the output of `serialize_single_events` in place of a summary.
-inline constexpr std::uint32_t kEventTrialBlock = 0xFF000000U;
-
-/// The result of one block of runs, serialised for a store or an MPI message.
-struct SerializedBlockResult {
-  std::uint32_t design_index = 0;
-  std::uint32_t block_index = 0;
-  std::uint32_t runs = 0;
-  std::string serialized_summary;               ///< the output of `serialize_summary`
-  std::string new_response_time_distributions;  ///< encoded; those not in an earlier block
-  /// The summary as an object, to avoid parsing it. Null if read from a store or another MPI rank.
-  std::shared_ptr<const RunsSummary> parsed_summary = nullptr;
 };
 
 /// The part of a study that a store holds: shard `number` of `count`, numbered from 1.
@@ -121,7 +99,7 @@ class Store {
   std::optional<StoredDesignMetadata> find_design(std::uint32_t index) const;
   std::size_t count_finished_designs() const;
   /// Adds blocks that this program has simulated, in one transaction.
-  void add_blocks(const std::vector<SerializedBlockResult>& blocks);
+  void add_blocks(const std::vector<BlockResult>& blocks);
   /// Marks a design as finished, and stores its estimates.
   void finish_design(std::uint32_t design, const std::string& stop_reason,
                      const std::vector<NamedEstimate>& estimates);
@@ -136,9 +114,9 @@ class Store {
       std::uint32_t design, const std::function<void(const std::string&)>& callback) const;
   /// Calls `callback` with each block of a design, in index order.
   void for_each_block(std::uint32_t design,
-                      const std::function<void(const SerializedBlockResult&)>& callback) const;
+                      const std::function<void(const BlockResult&)>& callback) const;
   std::vector<StoredBlockMetadata> list_blocks(std::uint32_t design) const;
-  std::optional<SerializedBlockResult> find_block(std::uint32_t design, std::uint32_t block) const;
+  std::optional<BlockResult> find_block(std::uint32_t design, std::uint32_t block) const;
   /// Returns the number of plain Monte Carlo blocks, over all designs.
   std::size_t count_monte_carlo_blocks() const;
   /// Adds the results of design `source_index` of `source` to design `target_index`, keeping the

@@ -134,12 +134,12 @@ TEST_F(TypedInput, ALessonLeavesTheSettingsOfLaterRunsAlone) {
   wait_until_idle();
   ResultsPage& results = w.workspace().results;
   ASSERT_TRUE(results.snapshot().result);
-  ASSERT_EQ(results.snapshot().result->campaign.sampling, Sampling::fixed_run_count);
+  ASSERT_EQ(results.snapshot().result->campaign.effort, Effort::fixed_runs);
   w.lesson_panel().end_lesson();
   w.open_library_topology("one-server");
   results.start_simulation();
   wait_until_idle();
-  EXPECT_EQ(results.snapshot().result->campaign.sampling, Sampling::as_needed);
+  EXPECT_EQ(results.snapshot().result->campaign.effort, Effort::standard);
 }
 
 TEST_F(TypedInput, AReportIsNotSavedAsPdfByName) {

@@ -7,7 +7,7 @@
 #include "studies/estimate/permanent_loss.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/study_scheduler.hpp"
 #include "tests/engine/run/reference_simulator.hpp"
 #include "tests/models/generated/properties.hpp"
@@ -236,11 +236,10 @@ TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) 
     DesignCache designs(loaded);
     std::string study_results;
     StudyScheduler scheduler(designs, nullptr, {}, {},
-                             [&](std::size_t, std::unique_ptr<DesignResultAccumulator> result) {
-                               study_results = format_estimates(result->estimates(), digits);
+                             [&](std::size_t, std::unique_ptr<DesignDriver> result) {
+                               study_results = format_estimates(result->assessment(), digits);
                              });
-    const std::atomic<bool> not_cancelled{false};
-    run_on_threads(scheduler, designs, 2, not_cancelled);
+    run_scheduler(scheduler, {2});
     Estimates direct = estimate(*system, campaign, run_campaign(*system, campaign));
     limit_lost_writes_to_all_writes(*system, direct);
     const std::string direct_results = format_estimates(direct, digits);

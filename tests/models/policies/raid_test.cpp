@@ -187,7 +187,7 @@ TEST(StripedRaid, RareEventSamplingFindsReadErrorLossesQuickly) {
       12, "level: 10, rebuild: 36h, restore: 1h, disk_size: 16TB, read_errors: 1e-15", "mttf: 50y",
       "time_to_repair: 24h");
   Campaign campaign = fixed_runs(kYear_s, 10'000);
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   const SimulatedTopology result = run_topology(yaml, campaign);
   const double expected_per_year = 12 / 50.0 * -std::expm1(-16e12 * 8 * 1e-15);
   EXPECT_NEAR(result.service().outages_per_year.value, expected_per_year, 0.15 * expected_per_year);

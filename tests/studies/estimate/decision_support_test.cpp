@@ -14,6 +14,7 @@
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/simulate.hpp"
 #include "studies/study/sensitivity.hpp"
 #include "tests/support/support.hpp"
 #include "topologies/structure/blind_spots.hpp"
@@ -106,7 +107,7 @@ services: {{app: {{from: users, through: [edge, g]}}}}
 
 Campaign adaptive_sampling_campaign() {
   Campaign campaign;
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   return campaign;
 }
 
@@ -255,9 +256,10 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
     Campaign campaign = default_campaign(topology);
     campaign.runs = 4;
     campaign.horizon_s = kYear_s / 4;
-    const CampaignOutcome outcome = run_campaign(topology.system(), campaign);
-    Assessment estimates = assess({&topology, topology.system(), campaign, outcome});
-    check_assumptions(topology, campaign, campaign.runs, estimates);
+    campaign.checks_assumptions = true;
+    const CampaignResult result = simulate(topology, campaign);
+    const CampaignOutcome& outcome = result.outcome;
+    const Assessment& estimates = result.estimates;
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
       const report::RunSummaryText summary =
           report::make_summary({topology, campaign, outcome, estimates}, {language, name});

@@ -84,7 +84,7 @@ TEST(SamplingAsNeeded, AddsRunsOnlyWhereTheyHelp) {
   const auto runs_and_bytes = [](const Topology& topology, unsigned threads) {
     const auto system = compile(topology);
     Campaign campaign = default_campaign(topology);
-    campaign.sampling = Sampling::plain_as_needed;
+    campaign.effort = Effort::plain_runs;
     campaign.threads = threads;
     const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &topology);
     return std::pair(outcome.summary.runs, serialize_summary(outcome.summary));

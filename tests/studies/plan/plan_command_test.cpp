@@ -3,7 +3,8 @@
 #include <regex>
 
 #include "studies/plan/plan_store.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
+#include "studies/study/mpi_session.hpp"
 #include "tests/studies/purchase/purchase_fixtures.hpp"
 #include "tests/support/program.hpp"
 
@@ -18,7 +19,7 @@ class BlockLimitScheduler final : public RunBlockScheduler {
   std::optional<BlockAssignment> next_assignment(std::uint32_t) override {
     return inner_.next_assignment(1);
   }
-  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override {
+  void accept_simulated_blocks(std::vector<BlockResult> blocks) override {
     blocks_simulated += blocks.size();
     inner_.accept_simulated_blocks(std::move(blocks));
   }
@@ -35,13 +36,12 @@ TEST(ResumablePlanScheduler, ResumesWithoutRepeatingWork) {
   LoadedStudy loaded = load_inline_study(kSecondFeedFactor, rack_yaml("300"));
   loaded.texts.plan_seed = 1;
   const auto run_plan = [&](const std::string& path, std::size_t max_blocks) {
-    const std::atomic<bool> not_cancelled = false;
     DesignCache designs(loaded);
     PlanScheduler plan(designs, {});
     Store store = open_plan_store(folder / path, loaded);
     ResumablePlanScheduler resumable(plan, designs, store);
     BlockLimitScheduler limited(resumable, max_blocks);
-    run_on_threads(limited, designs, 1, not_cancelled);
+    run_scheduler(limited, {1});
     return std::pair(limited.blocks_simulated, plan.result());
   };
   const auto [total_blocks, uninterrupted] = run_plan("whole.db", 100'000);

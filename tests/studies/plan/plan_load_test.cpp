@@ -4,12 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "studies/plan/plan.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 
 namespace nines::plan_load_test {
 namespace {
-
-const std::atomic<bool> kNotCancelled{false};
 
 struct StudyAndPlanResult {
   LoadedStudy loaded;
@@ -30,7 +28,7 @@ StudyAndPlanResult run_plan(const std::string& study_yaml, const std::string& to
   EXPECT_TRUE(plan.loaded.study) << format_study_errors(plan.loaded);
   DesignCache designs(plan.loaded);
   PlanScheduler scheduler(designs, {});
-  EXPECT_TRUE(run_on_threads(scheduler, designs, 1, kNotCancelled));
+  EXPECT_TRUE(run_scheduler(scheduler, {1}));
   plan.result = scheduler.result();
   return plan;
 }

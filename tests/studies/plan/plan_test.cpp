@@ -5,8 +5,8 @@
 
 #include "studies/exact/exact.hpp"
 #include "studies/plan/plan.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/definition/factor.hpp"
-#include "studies/study/runner.hpp"
 
 namespace nines::plan_test {
 namespace {
@@ -39,7 +39,7 @@ std::string priced_server_pair_yaml(const std::string& cost_keys,
 PlanResult run_plan(const LoadedStudy& loaded, unsigned threads) {
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
-  EXPECT_TRUE(run_on_threads(scheduler, designs, threads, kNotCancelled));
+  EXPECT_TRUE(run_scheduler(scheduler, {threads}));
   return scheduler.result();
 }
 
@@ -127,11 +127,10 @@ TEST(Plan, ReportsCostsWhenStoppedEarly) {
                         priced_server_pair_yaml("buy: 1 USD"));
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
-  StudyWorker worker(designs);
+  LocalSimulator worker;
   const std::optional<BlockAssignment> first = scheduler.next_assignment(1);
   ASSERT_TRUE(first);
-  scheduler.accept_simulated_blocks(worker.simulate_blocks(first->design_index, first->first_block,
-                                                           first->block_count, kNotCancelled));
+  scheduler.accept_simulated_blocks(worker.simulate(*first, kNotCancelled));
   const DesignAssessment design = scheduler.result().designs.at(first->design_index);
   EXPECT_EQ(design.runs, kRunsPerBlock);
   EXPECT_GE(design.cost_per_year, 200.0) << "a server of 1,000 USD over five years";

@@ -9,7 +9,7 @@
 #include "models/declarations/depreciation.hpp"
 #include "studies/purchase/purchase.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "tests/studies/purchase/purchase_fixtures.hpp"
 #include "tests/support/support.hpp"
 #include "topologies/document/write.hpp"
@@ -21,9 +21,8 @@ using purchase_test::has_text;
 using purchase_test::load_inline_study;
 
 PlanResult select_design(DesignCache& designs) {
-  const std::atomic<bool> not_cancelled{false};
   PlanScheduler scheduler(designs, {});
-  run_on_threads(scheduler, designs, 1, not_cancelled);
+  run_scheduler(scheduler, {1});
   return scheduler.result();
 }
 
@@ -32,8 +31,7 @@ PurchaseAnalysis plan_with_forecasts(const std::string& study, const std::string
   const LoadedStudy loaded = load_inline_study(study, topology);
   DesignCache designs(loaded);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, select_design(designs));
-  purchase.comparison_runs_per_design = 256;
-  simulate_year_forecasts(purchase, {.threads = 1});
+  simulate_year_forecasts(purchase, {.workers = {1}});
   return purchase;
 }
 

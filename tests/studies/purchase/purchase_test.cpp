@@ -159,18 +159,8 @@ TEST(Purchase, ReportHasNoSignatureLineWithoutAConclusiveChoice) {
 
   const std::atomic<bool> already_interrupted = true;
   const PurchaseAnalysis interrupted = analyse_purchase(
-      load_inline_study(kSecondFeedFactor, rack_yaml("400")), {1, &already_interrupted});
+      load_inline_study(kSecondFeedFactor, rack_yaml("400")), {{1, &already_interrupted}});
   EXPECT_TRUE(has_text(report_as_text(interrupted), "Not decided yet"));
-}
-
-/// The design selection rarely errs, so the test overwrites its choice with the wrong design.
-TEST(Purchase, IsInconclusiveIfFurtherRunsContradictTheChoice) {
-  PurchaseAnalysis purchase =
-      analyse(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("900"));
-  ASSERT_TRUE(purchase.is_conclusive && purchase.chosen_index == 1U);
-  purchase.chosen_index = purchase.chosen_or_closest_design_index = 0;
-  resimulate_leading_designs(purchase, {.threads = 1});
-  EXPECT_FALSE(purchase.is_conclusive);
 }
 
 TEST(Purchase, SingleDesignReportSaysWhetherTheObjectiveIsMet) {

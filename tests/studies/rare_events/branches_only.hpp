@@ -4,15 +4,21 @@
 #include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/runner.hpp"
 
 namespace nines::test {
 
 inline Estimates estimate_from_branches_only(const Topology& topology, const System& system,
                                              Campaign campaign) {
-  campaign.sampling = Sampling::with_rare_events;
-  CampaignOutcome outcome;
-  outcome.warm_up = check_campaign_and_find_warm_up(system, campaign);
-  add_rare_event_sampling(system, campaign, &topology, outcome);
+  campaign.effort = Effort::thorough;
+  const auto design = std::make_shared<CompiledDesign>(compile_design(system, &topology, campaign));
+  design->layout.planned_runs = 0;
+  DesignDriver driver(design);
+  driver.follow_stopping_rules();
+  run_drivers({&driver}, workers_of(campaign));
+  CampaignOutcome outcome = driver.outcome();
+  outcome.summary = {};
+  outcome.needs_rare_cause_check = false;
   return estimate(system, campaign, outcome);
 }
 

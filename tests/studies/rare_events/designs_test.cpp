@@ -3,7 +3,7 @@
 
 #include "studies/plan/plan.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/study_estimates.hpp"
 #include "tests/support/files.hpp"
 #include "tests/support/support.hpp"
@@ -42,7 +42,7 @@ constexpr std::array kExactUnavailability{1.44e-8, 1.21e-8, 0.81e-8, 0.36e-8};
 PlanResult find_cheapest_design(const LoadedStudy& loaded, unsigned threads) {
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
-  EXPECT_TRUE(run_on_threads(scheduler, designs, threads, kNotCancelled));
+  EXPECT_TRUE(run_scheduler(scheduler, {threads}));
   return scheduler.result();
 }
 
@@ -78,13 +78,12 @@ TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
     const TempDir folder;
     Store store = Store::create(folder / "pairs.db", loaded, {});
     DesignCache designs(loaded);
-    StudyWorker worker(designs);
+    LocalSimulator worker;
     for (bool is_done = false; !is_done;) {
       StudyScheduler scheduler(designs, &store, {}, {});
       for (int i = 0; i < 7 && !scheduler.is_done(); ++i) {
         const BlockAssignment next = scheduler.next_assignment(100).value();
-        scheduler.accept_simulated_blocks(worker.simulate_blocks(
-            next.design_index, next.first_block, next.block_count, kNotCancelled));
+        scheduler.accept_simulated_blocks(worker.simulate(next, kNotCancelled));
       }
       is_done = scheduler.is_done();
     }
@@ -108,7 +107,7 @@ TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
                   .unavailability.high);
   }
   EXPECT_FALSE(
-      samples_rare_events(load_redundant_pairs_study("runs: 640\n").study->campaign.sampling));
+      samples_rare_events(load_redundant_pairs_study("runs: 640\n").study->campaign.effort));
 }
 
 TEST(RareEventDesigns, ComparisonUsesCommonRandomNumbers) {

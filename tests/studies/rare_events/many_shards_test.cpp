@@ -24,7 +24,7 @@ TEST(ManyShards, EachIsDownWhileTwoOfItsNodesAre) {
   const Topology topology = topology_from_yaml(kManyShardsYaml);
   const auto system = compile(topology);
   Campaign campaign;
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   campaign.runs = 64;
   campaign.rare_event_blocks = 2;
   const Estimates estimates = estimate(

@@ -13,9 +13,9 @@
 #include "studies/rare_events/estimates/combine.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/run/stopping.hpp"
-#include "studies/study/runner.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::rare_causes_test {
@@ -42,7 +42,7 @@ constexpr double kFirstYearUnavailability =
 /// Returns the campaign that `nines run` uses when given no options.
 Campaign cli_default_campaign() {
   Campaign campaign;
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   return campaign;
 }
 
@@ -210,7 +210,7 @@ services: {s: {from: users, through: g}}
   ASSERT_TRUE(loaded.study) << format_study_errors(loaded);
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
-  ASSERT_TRUE(run_on_threads(scheduler, designs, 2, std::atomic<bool>(false)));
+  ASSERT_TRUE(run_scheduler(scheduler, {2}));
   EXPECT_EQ(scheduler.result().chosen_index, 1U);
   EXPECT_TRUE(scheduler.result().is_conclusive);
 }

@@ -84,7 +84,7 @@ SimulatedTopology simulate_with_rare_event_sampling(
   result.system = compile(topology, form);
   campaign.measure_options = default_campaign(topology).measure_options;
   campaign.runs = 640;
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   result.outcome = run_campaign(*result.system, campaign, {}, &topology);
   result.estimates = estimate(*result.system, campaign, result.outcome);
   return result;
@@ -128,7 +128,7 @@ TEST(RareEventSampling, EstimatesEveryMetricOfAReliablePair) {
   campaign.measure_options.objectives.defaults.availability = 0.9999;
   campaign.measure_options.objectives.defaults.rto_s = 2 * kHour_s;
   campaign.runs = kMaxRuns;
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &topology);
   EXPECT_EQ(outcome.stop_reason, StopReason::precision);
   const Estimates estimates = estimate(*system, campaign, outcome);
@@ -248,7 +248,7 @@ TEST(RareEventSampling, FindsRareLargeWriteLossesBehindFrequentSmallOnes) {
   const auto system = compile(topology);
   Campaign campaign;
   campaign.runs = kMaxRuns;
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   campaign.precision = 0.05;
   campaign.precision_measure = "lost_writes_per_year";
   const Estimates estimates =
@@ -396,13 +396,13 @@ TEST(RareEventSampling, EstimatesDowntimeThatPlainRunsMiss) {
   const Topology topology = load_library_topology("three-of-everything");
   const auto system = compile(topology);
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &topology);
   const ServiceEstimates s = estimate(*system, campaign, outcome).services[0];
   EXPECT_GT(s.rare_event_runs, 0U);
   EXPECT_LT(s.nines.high - s.nines.low, 0.1);
   EXPECT_EQ(s.downtime_by_cut_set.front().causes.size(), 3U);
-  campaign.sampling = Sampling::plain_as_needed;
+  campaign.effort = Effort::plain_runs;
   EXPECT_TRUE(estimate(*system, campaign, run_campaign(*system, campaign, {}, &topology))
                   .services[0]
                   .no_downtime_seen);

@@ -18,7 +18,7 @@ namespace {
 Assessment default_run_of(const std::string& yaml, std::uint64_t seed) {
   const LoadResult loaded = load_topology("t.yaml", yaml, {});
   Campaign campaign = default_campaign(*loaded.topology);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   campaign.checks_assumptions = seed == 1;
   campaign.seed = seed;
   return simulate(*loaded.topology, campaign).estimates;

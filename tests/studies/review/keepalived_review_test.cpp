@@ -21,7 +21,7 @@ void expect_seconds(const Estimate& estimate, double exact_s) {
 
 TEST(KeepalivedReview, FindsTheScriptThatIsNeverRun) {
   const Review review =
-      review_configuration(import_pair("", kTracksScript, script("interval 2")), {.threads = 1});
+      review_configuration(import_pair("", kTracksScript, script("interval 2")), {.workers = {1}});
   expect_seconds(review.entries.at(0).failed_s, kUndetectedCrashes_s + kHostFailovers_s);
   const ReviewedChange& best = review.changes.at(0);
   EXPECT_EQ(best.change.id, "script-defined-too-late");
@@ -34,7 +34,7 @@ TEST(KeepalivedReview, FindsTheScriptThatIsNeverRun) {
 }
 
 TEST(KeepalivedReview, AWeightThatOnlyTiesIsAsBadAsNoScript) {
-  const Review review = review_configuration(import_pair(script("weight 10")), {.threads = 1});
+  const Review review = review_configuration(import_pair(script("weight 10")), {.workers = {1}});
   expect_seconds(review.entries.at(0).failed_s, kUndetectedCrashes_s + kHostFailovers_s);
   EXPECT_EQ(review.changes.at(0).verdict, ChangeVerdict::advised);
 }

@@ -281,7 +281,7 @@ TEST(Review, IntervalsOfSavingsFromFewLongOutagesHoldTheirLevel) {
   int covered = 0;
   for (std::uint64_t seed = 1; seed <= kTrials; ++seed) {
     const Review review =
-        review_configuration(imported, {.seed = seed, .threads = 1, .effort = 1e-4});
+        review_configuration(imported, {.seed = seed, .effort = 1e-4, .workers = {1}});
     const Estimate saved_s = review.changes.at(0).saved_s.at(0);
     covered += saved_s.low <= 300.0 && 300.0 <= saved_s.high ? 1 : 0;
   }
@@ -311,7 +311,8 @@ TEST(Review, ReportsAnInvalidVariantAndMeasuresTheOthers) {
 TEST(Review, DoesNotDependOnTheNumberOfThreads) {
   const ImportResult imported = shop_with_four_tiers();
   const auto json_with = [&](unsigned threads) {
-    return report::review_json(review_configuration(imported, {.threads = threads}), imported, "");
+    return report::review_json(review_configuration(imported, {.workers = {threads}}), imported,
+                               "");
   };
   EXPECT_EQ(json_with(1), json_with(7));
 }
@@ -322,7 +323,7 @@ TEST(Review, KeepsWhatIsKnownWhereverItIsInterrupted) {
     std::atomic<bool> interrupted = stop_after_calls == 0;
     int calls = 0;
     const Review review =
-        review_configuration(imported, {.threads = 1, .interrupted = &interrupted}, [&](double) {
+        review_configuration(imported, {.workers = {1, &interrupted}}, [&](double) {
           if (++calls == stop_after_calls) interrupted = true;
         });
     if (!interrupted) break;

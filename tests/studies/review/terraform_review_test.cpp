@@ -23,7 +23,7 @@ Review review_one_change(const TestPlan& plan, const std::string& id) {
   ImportResult imported = import_json(plan.state());
   std::erase_if(imported.candidate_changes, [&](const CandidateChange& it) { return it.id != id; });
   if (imported.candidate_changes.empty()) throw std::out_of_range(id);
-  return review_configuration(imported, {.seed = 7, .threads = 1});
+  return review_configuration(imported, {.seed = 7, .workers = {1}});
 }
 
 /// Expects `exact_min` within five standard errors, each of which is at most 4 % of it.

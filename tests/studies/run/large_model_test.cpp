@@ -106,7 +106,7 @@ TEST(LargePool, DoesNotMeetAnSloOnAnEstimateThatMayLackOutages) {
       "objectives: {availability: 99.999999 %}");
   const LazilyCompiledTopology topology(topology_from_yaml(yaml));
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   campaign.steady_state = true;
   campaign.seed = 2;
   const ObjectiveEstimate slo = simulate(topology, campaign).estimates.objectives[0];

@@ -60,7 +60,7 @@ inline CampaignResult simulate_by_default(const std::string& yaml, std::uint64_t
                                           std::optional<double> precision = {}) {
   const LazilyCompiledTopology topology(topology_from_yaml(yaml));
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   campaign.seed = seed;
   campaign.precision = precision;
   return simulate(topology, campaign);

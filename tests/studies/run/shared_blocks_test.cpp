@@ -24,11 +24,11 @@ TEST(SharedBlocks, AreReportedWholeAndEqualForAnyThreadCount) {
   campaign.runs = 150;
   const auto run_on = [&](unsigned threads) {
     campaign.threads = threads;
-    std::vector<std::uint64_t> block_sizes;
+    std::vector<std::uint64_t> runs_done;
     const CampaignOutcome outcome = run_campaign(*system, campaign, [&](const Progress& progress) {
-      block_sizes.push_back(progress.last_block_summary->runs);
+      runs_done.push_back(progress.runs_done);
     });
-    EXPECT_EQ(block_sizes, (std::vector<std::uint64_t>{64, 64, 22}));
+    EXPECT_EQ(runs_done, (std::vector<std::uint64_t>{64, 128, 150}));
     EXPECT_EQ(outcome.stop_reason, StopReason::run_limit);
     return outcome.summary;
   };

@@ -15,6 +15,8 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/study/design_description.hpp"
+#include "studies/study/rank_jobs.hpp"
 #include "studies/study/study_scheduler.hpp"
 #include "studies/study/study_update.hpp"
 #include "studies/version/version.hpp"
@@ -54,9 +56,8 @@ std::set<std::string> read_blocks(const std::string& path) {
   for (const std::uint32_t number : numbers) {
     const Store archive = store.open_archive(number);
     for (const StoredDesignMetadata& design : archive.designs()) {
-      archive.for_each_block(design.index, [&](const SerializedBlockResult& block) {
-        blocks.insert(block.serialized_summary);
-      });
+      archive.for_each_block(
+          design.index, [&](const BlockResult& block) { blocks.insert(block.serialized_summary); });
     }
   }
   return blocks;
@@ -305,26 +306,20 @@ TEST_F(StudyResume, SuggestedCommandsRunInAShell) {
   EXPECT_EQ(shell_quote_path("-x.db"), "./-x.db");
 }
 
-TEST_F(StudyResume, MpiRanksWithDifferentBuildsCrossCheckEveryDesign) {
-  const LoadedStudy loaded = load_study_file(write_study("1h, 2h, 3h", 128));
+TEST_F(StudyResume, AnMpiRankMustReproduceTheBlocksOfRankZero) {
+  const LoadedStudy loaded = load_study_file(write_study("1h, 2h", 128));
   DesignCache designs(loaded);
   const std::atomic<bool> not_cancelled = false;
-  std::size_t calls = 0;
-  // The first call of `gather` compares the builds. Each later call compares one design.
-  const auto mismatch_with = [&](const std::set<std::size_t>& differing_calls) {
-    calls = 0;
-    const auto gather = [&](std::uint64_t value) {
-      return std::vector{value, value + differing_calls.count(calls++)};
+  for (const bool are_builds_equal : {true, false}) {
+    const auto reply_given_blocks_of = [&](std::size_t design) {
+      const RankJob job{describe_design(*designs.get(0)),
+                        fingerprint_of(designs.get(design), are_builds_equal, not_cancelled),
+                        are_builds_equal, 0, 2};
+      return deserialize_reply(RankWorker().answer(serialize_job(job), not_cancelled));
     };
-    return check_mpi_ranks_agree(designs, gather, not_cancelled).mismatch_message;
-  };
-  EXPECT_EQ(mismatch_with({}), "");
-  EXPECT_EQ(calls, 2U);
-  EXPECT_TRUE(has_text(mismatch_with({1}), "rank 1 simulates design 1 (repair = 1h) differently"));
-  EXPECT_EQ(mismatch_with({0}), "");
-  EXPECT_EQ(calls, 4U);
-  EXPECT_TRUE(
-      has_text(mismatch_with({0, 3}), "rank 1 simulates design 3 (repair = 3h) differently"));
+    EXPECT_EQ(reply_given_blocks_of(0).blocks.size(), 2U);
+    EXPECT_TRUE(has_text(reply_given_blocks_of(1).error, "differently from rank 0"));
+  }
 }
 
 /// Applies random operations to one store.
@@ -397,13 +392,12 @@ class RandomStoreOperations : public StudyResume {
     update_stored_study(store, loaded, {});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {}, {});
-    StudyWorker worker(designs);
+    LocalSimulator worker;
     const std::atomic<bool> not_cancelled = false;
     for (auto blocks_left = random_() % 12; blocks_left > 0; --blocks_left) {
       const auto next = scheduler.next_assignment(1);
       if (next) {
-        scheduler.accept_simulated_blocks(
-            worker.simulate_blocks(next->design_index, next->first_block, 1, not_cancelled));
+        scheduler.accept_simulated_blocks(worker.simulate(*next, not_cancelled));
       }
     }
     interruption_count_ += scheduler.is_done() ? 0 : 1;

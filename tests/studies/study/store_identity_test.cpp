@@ -93,7 +93,7 @@ TEST_F(StoreIdentity, KeepsABlockThatDiffersOnlyInItsNumberOfEventsOrByRounding)
   const auto archives_after = [&](const auto& edit) {
     {
       Store store = Store::open(folder_ / "a.db", Store::Access::write);
-      SerializedBlockResult block = store.find_block(0, 0).value();
+      BlockResult block = store.find_block(0, 0).value();
       RunsSummary summary = deserialize_summary(block.serialized_summary);
       edit(summary);
       block.serialized_summary = serialize_summary(summary);

@@ -16,8 +16,8 @@
 #include "models/measures/summary_bytes.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/study/merge.hpp"
-#include "studies/study/runner.hpp"
 #include "studies/study/store/database.hpp"
 #include "studies/study/study_estimates.hpp"
 #include "tests/support/files.hpp"
@@ -29,7 +29,6 @@ namespace {
 namespace fs = std::filesystem;
 
 const fs::path kTestFileDir = test::source_path("tests/studies/files");
-const std::atomic<bool> kNotCancelled{false};
 
 /// Returns a study whose designs each end in a partial block of fewer than 64 runs.
 LoadedStudy small_study() {
@@ -61,7 +60,7 @@ class StoreInProcess : public testing::Test {
     Store store = Store::create(path_of("whole.db"), loaded, {});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    EXPECT_TRUE(run_scheduler(scheduler, {2}));
     return all_estimates(loaded, store);
   }
   test::TempDir folder_;
@@ -80,7 +79,7 @@ TEST_F(StoreInProcess, ResumesAfterRepeatedInterruptions) {
     StudyScheduler scheduler(designs, &store, {}, [&](const StudyProgress&) {
       if (++progress_calls == 4) stop = true;
     });
-    if (run_on_threads(scheduler, designs, 2, stop)) {
+    if (run_scheduler(scheduler, {2, &stop})) {
       EXPECT_EQ(all_estimates(loaded, store), expected);
       break;
     }
@@ -106,7 +105,7 @@ TEST_F(StoreInProcess, IgnoresTheStaleWalOfADeletedStore) {
     Store store = Store::create(path_of("x.db"), loaded, {});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    EXPECT_TRUE(run_scheduler(scheduler, {2}));
     ASSERT_GT(fs::file_size(path_of("x.db-wal")), 0u);
     for (const char* name : {"new.db", "merged.db"}) {
       fs::copy_file(path_of("x.db-wal"), path_of(std::string(name) + "-wal"));
@@ -183,7 +182,7 @@ TEST_F(StoreInProcess, ShardsMergeInAnyOrder) {
     Store store = Store::create(path_of("part-" + std::to_string(i)), loaded, {i, 4});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {i, 4}, {});
-    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    EXPECT_TRUE(run_scheduler(scheduler, {2}));
     // Each shard has some work, and finishes exactly its own share.
     EXPECT_GT(scheduler.progress().blocks_done, 0u);
     EXPECT_EQ(scheduler.progress().blocks_done, *scheduler.progress().total_blocks);
@@ -229,7 +228,7 @@ TEST_F(StoreInProcess, KeepsACopyOfItsDataFiles) {
     ASSERT_TRUE(reloaded.study) << format_study_errors(reloaded);
     DesignCache designs(reloaded);
     StudyScheduler scheduler(designs, &store, {}, {});
-    EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
+    EXPECT_TRUE(run_scheduler(scheduler, {2}));
     EXPECT_EQ(all_estimates(reloaded, store), expected);
   }
   // slow.csv has changed, so this is now a different study, although the YAML is the same.
@@ -272,7 +271,7 @@ services: {s: {from: users, through: g}})";
   Store store = Store::create(folder / "x.db", loaded, {});
   DesignCache designs(loaded);
   StudyScheduler scheduler(designs, &store, {}, {});
-  EXPECT_TRUE(run_on_threads(scheduler, designs, 1, std::atomic<bool>(false)));
+  EXPECT_TRUE(run_scheduler(scheduler, {1}));
   const StudyEstimates estimates = estimate_study(designs, store);
   EXPECT_FALSE(estimates.designs.at(1).differences_from_reference.front().is_significant());
 }

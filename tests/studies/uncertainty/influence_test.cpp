@@ -39,11 +39,11 @@ class LargestInfluences : public testing::TestWithParam<std::string> {};
 TEST_P(LargestInfluences, SLOW_AgreeWithSeparateSimulations) {
   const LoadResult loaded = load_topology("example.yaml", read_library_entry(GetParam()).text, "");
   Campaign campaign;
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   const InputSensitivityResults results = measure_input_effects(loaded, campaign);
   ASSERT_FALSE(results.effects.empty());
   // The default precision of 10 % would leave a ratio nearly as uncertain as the tolerance.
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   campaign.runs = kMaxRuns;
   campaign.precision = 0.05;
   const double nominal_s = total_downtime_s(simulate(*loaded.topology, campaign).estimates);

@@ -106,10 +106,10 @@ TEST(InputSamples, GetEnoughRunsToSeeARareLongOutage) {
 TEST(InputSamples, ReuseTheRareEventPlanAndDoNotDependOnTheThreads) {
   const LoadResult loaded = load_servers(2, "f: {mttf: 1y, mttr: 1h (6min..10h)}");
   Campaign campaign = plain_campaign(64);
-  campaign.sampling = Sampling::with_rare_events;
+  campaign.effort = Effort::thorough;
   const CampaignOutcome outcome =
       run_campaign(loaded.topology->system(), campaign, {}, loaded.topology.get());
-  ASSERT_NE(outcome.branch_plan.value_or(nullptr), nullptr);
+  ASSERT_NE(outcome.branch_plan, nullptr);
   const auto range_on = [&](unsigned threads) {
     campaign.threads = threads;
     const InputUncertainty uncertainty =

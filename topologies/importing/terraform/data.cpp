@@ -48,10 +48,10 @@ bool takes_backups(const Resource& resource) {
 void add_expiry_hazards(const Resource& resource, ImportResult& result) {
   if (resource.type != "aws_s3_bucket_lifecycle_configuration") return;
   for (const Json* const days : values_at(*resource.values, "rule.expiration.days")) {
-    if (!days->is_number() || days->as_number() <= 0) continue;
+    if (!days->is_number() || days->get<double>() <= 0) continue;
     result.hazards.push_back(
         {"data:" + resource.address,
-         fmt::format("`{}` deletes objects after {} d", resource.address, days->as_number())});
+         fmt::format("`{}` deletes objects after {} d", resource.address, days->get<double>())});
   }
 }
 

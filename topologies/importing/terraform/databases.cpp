@@ -174,7 +174,7 @@ DraftSettings redundancy_settings(const Resource& resource) {
         "scaling_config.desired_size", "cluster_config.instance_count",
         "cluster_config.zone_awareness_enabled"}) {
     for (const Json* value : values_at(*resource.values, path)) {
-      if (value->is_number()) settings.emplace_back(path, fmt::format("{}", value->as_number()));
+      if (value->is_number()) settings.emplace_back(path, fmt::format("{}", value->get<double>()));
       if (const std::optional<bool> flag = flag_of(*value))
         settings.emplace_back(path, fmt::format("{}", *flag));
     }

@@ -80,7 +80,7 @@ Resource Resource::before() const {
 std::vector<std::string> Resource::texts(std::string_view path) const {
   std::vector<std::string> found;
   for (const Json* value : values_at(*values, path)) {
-    if (!text_of(*value).empty()) found.push_back(value->as_string());
+    if (!text_of(*value).empty()) found.push_back(value->get<std::string>());
   }
   return found;
 }

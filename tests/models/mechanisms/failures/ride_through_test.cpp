@@ -101,7 +101,7 @@ TEST(RideThrough, HasItsRareShortValuesSampledAmongFrequentShortOutages) {
         "failures: {cut: {mttf: 4y, mttr: 5h}}", fmt::format("ride_through: '{}'", reserve),
         "failures: {crash: {mttf: 0.1y, mttr: 0.001ms}}")));
     Campaign campaign = default_campaign(topology);
-    campaign.sampling = Sampling::as_needed;
+    campaign.effort = Effort::standard;
     const Estimate found = simulate(topology, campaign).estimates.services[0].unavailability;
     const double exact = (0.25 * outlasted_share * 5 * kHour_s + 1e-5) / kYear_s;
     EXPECT_NEAR(found.value, exact, 4.0 * standard_error(found)) << reserve;
@@ -114,7 +114,7 @@ TEST(RideThrough, GivesTheRareTailOfPowerCutsByDefault) {
     const LazilyCompiledTopology topology(topology_from_yaml(ups_yaml(
         "failures: {cut: {mttf: 720h, mttr: 1h}}", fmt::format("ride_through: {}h", battery_h))));
     Campaign campaign = default_campaign(topology);
-    campaign.sampling = Sampling::as_needed;
+    campaign.effort = Effort::standard;
     const Estimate found = simulate(topology, campaign).estimates.services[0].unavailability;
     const double exact = std::exp(-battery_h) / 721.0;
     EXPECT_NEAR(found.value, exact, 5.0 * standard_error(found)) << battery_h;
@@ -183,7 +183,7 @@ TEST(Recharge, HasItsRareOutagesSampledAmongFrequentShortOnes) {
                                   "ride_through: 10min, recharge: 2h, restart: 2d",
                                   "failures: {crash: {mttf: 0.1y, mttr: 10ms}}")));
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   const Estimate found = simulate(topology, campaign).estimates.services[0].unavailability;
   const double cuts_per_s = 0.1 / kYear_s;
   const double exact = cuts_per_s * cuts_per_s * 72 * 60.0 * (48 * kHour_s + 180.0) + 0.1 / kYear_s;

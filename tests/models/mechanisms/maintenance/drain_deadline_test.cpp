@@ -224,7 +224,7 @@ maintenance:
   spot: {of: g, when: {mean: 1.5y}, members: 1, deadline: {notice: 0s}, takes: exponential(mean=3d)}
 )";
   Campaign campaign = fixed_runs(kYear_s, 2048);
-  campaign.sampling = Sampling::as_needed;
+  campaign.effort = Effort::standard;
   const SimulatedTopology result = run_topology(yaml, campaign);
   const double overlap = std::pow(3 * 86400 / (1.5 * kYear_s), 3) / 6;
   EXPECT_GT(result.service().unavailability.high, 1 / (50 * 86400.0) + overlap);

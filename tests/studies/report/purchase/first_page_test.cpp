@@ -5,7 +5,7 @@
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
-#include "studies/study/runner.hpp"
+#include "studies/run/runner.hpp"
 #include "tests/studies/report/purchase/report_text.hpp"
 
 namespace nines::purchase_test {
@@ -17,13 +17,11 @@ PurchaseAnalysis analyse_without_sensitivity(const std::string& factors,
   LoadedStudy loaded =
       load_inline_study(factors + fmt::format("plan: {{runs_at_most: {}}}\n", runs), topology_yaml);
   loaded.texts.rare_event_sampling_disabled = true;
-  const std::atomic<bool> never_interrupted = false;
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, nullptr);
-  run_on_threads(scheduler, designs, 1, never_interrupted);
+  run_scheduler(scheduler, {1});
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
-  resimulate_leading_designs(purchase, {.threads = 1});
-  simulate_year_forecasts(purchase, {.threads = 1});
+  simulate_year_forecasts(purchase, {.workers = {1}});
   return purchase;
 }
 
@@ -36,7 +34,7 @@ TEST(PurchaseFirstPage, TheChoiceIsDeliveredBeforeTheSensitivityAnalysis) {
   std::vector<PurchaseAnalysis> delivered;
   const PurchaseAnalysis result = analyse_purchase(
       load_inline_study(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("40")),
-      {.threads = 1,
+      {.workers = {1},
        .on_preliminary_result = [&](const PurchaseAnalysis& p) { delivered.push_back(p); }});
   ASSERT_EQ(delivered.size(), 3U);
   EXPECT_EQ(delivered.front().chosen_index, result.chosen_index);
@@ -242,8 +240,7 @@ TEST(PurchaseFirstPage, AStoppedSearchShowsNoInfiniteBoundsOrEmptyCounts) {
   std::atomic<bool> interrupted = false;
   PurchaseAnalysis purchase = analyse_purchase(
       load_inline_study(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("900")),
-      {.threads = 1,
-       .interrupted = &interrupted,
+      {.workers = {1, &interrupted},
        .on_preliminary_result = [&](const PurchaseAnalysis&) { interrupted = true; }});
   purchase.is_conclusive = false;
   purchase.designs.at(1).costs.total.high = HUGE_VAL;

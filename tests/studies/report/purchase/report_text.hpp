@@ -10,7 +10,7 @@ namespace nines::purchase_test {
 
 inline PurchaseAnalysis analyse(const std::string& study_yaml, const std::string& topology_yaml,
                                 unsigned threads = 1) {
-  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.threads = threads});
+  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.workers = {threads}});
 }
 
 /// Removes the tags, ends each table cell with "|", and makes non-breaking spaces ordinary.

@@ -20,8 +20,7 @@ using report::SummaryOptions;
 /// Simulates a topology and samples its uncertain inputs, as `nines run` does.
 class SummarisedRun {
  public:
-  SummarisedRun(const std::string& yaml, std::uint64_t runs,
-                Sampling sampling = Campaign().sampling)
+  SummarisedRun(const std::string& yaml, std::uint64_t runs, Effort effort = Campaign().effort)
       : loaded_(load_topology("test.yaml", "nines: 1\n" + yaml, ".")) {
     if (!loaded_.topology)
       throw std::invalid_argument(format_diagnostics(loaded_.errors, loaded_.source));
@@ -29,7 +28,7 @@ class SummarisedRun {
     campaign_.checks_assumptions = true;
     campaign_.runs = runs;
     campaign_.threads = 1;
-    campaign_.sampling = sampling;
+    campaign_.effort = effort;
     result_ = simulate(*loaded_.topology, campaign_);
     uncertainty_ = propagate_uncertainty_within_cpu_budget(loaded_, campaign_, result_.outcome);
   }
@@ -122,7 +121,7 @@ TEST(SummaryHeadline, SamplesTheFailedRequestsOfARareOutage) {
 groups: {web: {policy: active_active, members: web-*}}
 services: {site: {from: users, through: web, workload: {reads: 50/s}}}
 )",
-                          1024, Sampling::with_rare_events);
+                          1024, Effort::thorough);
   ASSERT_GT(run.service().rare_event_runs, 0U);
   const ServiceUncertainty uncertainty = run.uncertainty();
   EXPECT_NEAR(uncertainty.failed_request_share.p95 / uncertainty.unavailability.p95, 1.0, 1e-6);

@@ -106,7 +106,7 @@ TEST(TerraformPlanSides, FollowsAMovedResource) {
   TestPlan before;
   before.add("aws_instance.old");
   Json plan = TestPlan().add("aws_instance.app").plan_from(before);
-  plan["resource_changes"].pop_back();
+  plan["resource_changes"].erase(plan["resource_changes"].size() - 1);
   plan["resource_changes"].front()["previous_address"] = "aws_instance.old";
   EXPECT_EQ(topology_of(plan), topology_of(plan, kBeforeSide));
   EXPECT_EQ(format_diagnostics(import_json(plan)), "");
@@ -114,7 +114,7 @@ TEST(TerraformPlanSides, FollowsAMovedResource) {
 
 TEST(TerraformPlanSides, KeepsWhatATargetedPlanLeavesOut) {
   Json plan = running_shop().remove("aws_db_instance.orders").plan_from(running_shop());
-  plan["resource_changes"].pop_back();
+  plan["resource_changes"].erase(plan["resource_changes"].size() - 1);
   EXPECT_TRUE(has(messages_of(plan), "make the plan without -target"));
   plan["complete"] = false;
   EXPECT_EQ(topology_of(plan), topology_of(running_shop().state()));

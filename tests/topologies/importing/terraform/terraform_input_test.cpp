@@ -31,10 +31,8 @@ std::string all_output_of(const ImportResult& result) {
 
 /// Calls `visit` for each value in `value`, children first.
 void for_each_value(Json& value, const std::function<void(Json&)>& visit) {
-  if (value.is_array()) {
-    for (Json& element : value) for_each_value(element, visit);
-  } else if (value.is_object()) {
-    for (auto& member : value.items()) for_each_value(member.second, visit);
+  if (value.is_structured()) {
+    for (Json& child : value) for_each_value(child, visit);
   }
   visit(value);
 }
@@ -101,9 +99,12 @@ TEST(TerraformInput, GivesTheSameTopologyInAnyOrderAndEncoding) {
   Json plan = with_aurora(new_shop()).first_plan();
   const std::string expected = import_json(plan).topology_yaml;
   for_each_value(plan, [](Json& value) {
-    if (value.is_object()) std::ranges::reverse(value.items());
+    if (value.is_object()) {
+      const Json::object_t members = value;
+      value = Json::object_t(members.rbegin(), members.rend());
+    }
     if (value.is_array() && !value.empty() && value.front().is_object())
-      std::ranges::reverse(value);
+      std::reverse(value.begin(), value.end());
   });
   std::string utf16 = "\xFF\xFE";
   for (const char c : plan.dump(2)) {
@@ -149,14 +150,6 @@ TEST(TerraformInput, EndsACycleOfReferences) {
   plan.add_module("a", {{"in", {"module.a.out"}}}, {{"out", {"var.in"}}})
       .add("aws_instance.app", "{}", {{"subnet_id", {"module.a.out"}}});
   EXPECT_TRUE(has(messages_of(plan.first_plan()), "does not give: app"));
-}
-
-TEST(JsonParser, ReadsALargeObjectAndKeepsTheLastOfEqualKeys) {
-  std::string text = "{";
-  for (int i = 0; i < 50'000; ++i) text += fmt::format("\"key{}\": {},", i, i);
-  const Json object = Json::parse(text + "\"key0\": [true, null, 1.5]}");
-  EXPECT_EQ(object.items().size(), 50'000U);
-  EXPECT_EQ(object.items().front().second.dump(), "[true,null,1.5]");
 }
 
 }  // namespace

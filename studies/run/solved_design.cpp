@@ -1,10 +1,10 @@
-#include "studies/study/solved_design.hpp"
+#include "studies/run/solved_design.hpp"
 
 #include <cmath>
 
 #include "engine/base/bytes.hpp"
 #include "studies/estimate/measures.hpp"
-#include "studies/study/design_cache.hpp"
+#include "studies/run/compiled_design.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines {
