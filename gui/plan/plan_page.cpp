@@ -318,7 +318,7 @@ void PlanPage::open_design(std::size_t index) {
   Q_EMIT open_design_requested(
       to_qstring(study_->study->search && design.data_files.contents.empty()
                      ? design.source.text()
-                     : expanded_text_of_variant(base, design)),
+                     : text_of_variant(base, design)),
       to_qstring(design.topology->name) + QStringLiteral("-%1.yaml").arg(index + 1));
 }
 

@@ -313,7 +313,7 @@ void StudiesPage::open_design(std::size_t design) {
     return;
   }
   Q_EMIT open_design_requested(
-      to_qstring(expanded_text_of_variant(base, loaded)),
+      to_qstring(text_of_variant(base, loaded)),
       to_qstring(loaded.topology->name) + QStringLiteral("-%1.yaml").arg(design + 1));
 }
 

@@ -168,8 +168,7 @@ LoadedInput load_input_to_change(const InputOptions& options) {
       apply_what_if_printing_errors(today.topology ? today : file, options.what_if);
   if (!changed.topology) return {{file.source}};
   if (options.what_if.empty()) return {file};
-  return {
-      load_topology(file.source.path(), expanded_text_of_variant(file, changed), file.data_files)};
+  return {load_topology(file.source.path(), text_of_variant(file, changed), file.data_files)};
 }
 
 std::string what_if_arguments_text(const WhatIf& what_if) {

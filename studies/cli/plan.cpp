@@ -200,7 +200,7 @@ DesignFile chosen_design_file(const PlanCommandOptions& options, const LoadedStu
   const LoadResult design = load_design_topology(study, *loaded.base_topology, *chosen);
   std::string text = study.search && design.data_files.contents.empty()
                          ? design.source.text()
-                         : expanded_text_of_variant(*loaded.base_topology, design);
+                         : text_of_variant(*loaded.base_topology, design);
   if (is_undecided) text.insert(0, "# UNDECIDED: the best design when `nines plan` was stopped.\n");
   std::string path = options.design_path;
   for (int number = 1; path.empty(); ++number) {

@@ -16,6 +16,8 @@
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/redundancy.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/editing/text/splice.hpp"
+#include "topologies/editing/tree_diff.hpp"
 #include "topologies/editing/what_if.hpp"
 
 namespace nines {
@@ -193,6 +195,27 @@ std::string expanded_text_of_variant(const LoadResult& design, const LoadResult&
   }
   if (!positions.empty()) edit.set_map_entries({"layout"}, positions);
   return edit.text();
+}
+
+std::string text_of_variant(const LoadResult& design, const LoadResult& variant) {
+  constexpr std::size_t kMaxSplicedEdits = 100;  // each parses the text again
+  YamlValue edited = variant.root;
+  std::erase_if(edited.entries, [&](const MapEntry& entry) {
+    return entry.key.text == "title" && design.root.find("title") == nullptr;
+  });
+  for (MapEntry& entry : edited.entries) {
+    if (entry.key.text == "title") entry.value = *design.root.find("title");
+  }
+  // The text may move to a folder that lacks the data files.
+  if (EditableYamlText text(design.source.text());
+      variant.data_files.contents.empty() &&
+      diff_trees(text.root(), edited).size() <= kMaxSplicedEdits && splice(text, edited)) {
+    // The pieces of a split range keep their places in it, which a text cannot say.
+    const LoadResult loaded = load_edited_design(design, text);
+    if (loaded.topology && loaded.topology->input_hash == variant.topology->input_hash)
+      return text.text();
+  }
+  return expanded_text_of_variant(design, variant);
 }
 
 std::vector<std::string> replication_modes(const Topology& topology, const TopologyGroup& group) {

@@ -21,6 +21,9 @@ LoadResult with_failure_modes_from_catalogue(const LoadResult& design,
                                              const std::vector<std::string>& components,
                                              const std::string& entry_name);
 
+/// Returns `variant` as the text of `design`, with its comments, if that can express it; otherwise
+/// as an expanded file.
+std::string text_of_variant(const LoadResult& design, const LoadResult& variant);
 /// Returns `variant` as an expanded file, with the title and the positions that `design` has.
 std::string expanded_text_of_variant(const LoadResult& design, const LoadResult& variant);
 

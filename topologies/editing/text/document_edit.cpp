@@ -186,6 +186,14 @@ std::size_t EditableYamlText::line_begin(std::size_t offset) const {
   return newline == std::string::npos ? 0 : newline + 1;
 }
 
+/// Returns the start of the line with `offset`, or of the comment lines right above it.
+std::size_t EditableYamlText::begin_of_comments_above(std::size_t offset) const {
+  std::size_t begin = line_begin(offset);
+  while (begin > 0 && text()[text().find_first_not_of(' ', line_begin(begin - 1))] == '#')
+    begin = line_begin(begin - 1);
+  return begin;
+}
+
 SourceSpan EditableYamlText::value_span(const YamlValue& value) const {
   SourceSpan span = value.span;
   if (span.begin >= text().size() || text()[span.begin] != '&') return span;
@@ -203,6 +211,25 @@ bool EditableYamlText::is_flow_style(const YamlValue& node) const {
 
 bool EditableYamlText::set(const KeyPath& path, const std::string& value) {
   return set_map_entries(parent_path(path), {{path.back(), value}});
+}
+
+bool EditableYamlText::insert_before(const KeyPath& path, const std::string& value,
+                                     const std::string& next_key) {
+  const YamlValue* const map = find(parent_path(path));
+  const MapEntry* const next = map != nullptr ? find_map_entry(*map, next_key) : nullptr;
+  if (next == nullptr || find(path) != nullptr || !path_has_no_alias(path)) return false;
+  std::size_t at = next->key.span.begin;
+  const std::string indent(source_.position(next->key.span.begin).column - 1, ' ');
+  std::string entry = block_entry({path.back(), value}) + "\n";
+  if (is_flow_style(*map)) {
+    entry = flow_entries({{path.back(), value}}) + ", ";
+  } else if (text().compare(line_begin(at), indent.size(), indent) != 0) {
+    entry += indent;  // the first key of a list item shares its line with the dash
+  } else {
+    entry.insert(0, indent);
+    at = begin_of_comments_above(at);
+  }
+  return apply_if_confined_to_path(path, [&] { return replace_text_range(at, at, entry); });
 }
 
 bool EditableYamlText::set_map_entries(const KeyPath& map_path, const KeyValues& values) {
@@ -282,9 +309,7 @@ bool EditableYamlText::append_to_map(const KeyPath& map_path, const KeyValues& v
   const MapEntry* const layout = find_map_entry(*map, "layout");
   if (layout == nullptr)
     return replace_text_range(end, std::min(end + 1, text().size()), "\n\n" + sections);
-  std::size_t begin = line_begin(layout->key.span.begin);
-  // Keep the comments above `layout` attached to it.
-  while (begin > 0 && text()[line_begin(begin - 1)] == '#') begin = line_begin(begin - 1);
+  const std::size_t begin = begin_of_comments_above(layout->key.span.begin);
   return replace_text_range(begin, begin, sections + "\n");
 }
 

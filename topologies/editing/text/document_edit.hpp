@@ -37,6 +37,8 @@ class EditableYamlText {
   /// Sets the key at `path` to `value`, which is YAML text, and creates any missing parent maps.
   /// Fails if a parent is not a map or is an alias.
   bool set(const KeyPath& path, const std::string& value);
+  /// Adds the key at `path` before its sibling `next_key`, and before the comments above that.
+  bool insert_before(const KeyPath& path, const std::string& value, const std::string& next_key);
   /// Sets several keys of the map at `map_path`, in order.
   bool set_map_entries(const KeyPath& map_path, const KeyValues& values);
   /// Removes a key and its value, and any top-level section or nested map that becomes empty.
@@ -65,6 +67,7 @@ class EditableYamlText {
   std::size_t colon_offset_after_key(const MapEntry& entry) const;
   std::size_t line_end(std::size_t offset) const;
   std::size_t line_begin(std::size_t offset) const;
+  std::size_t begin_of_comments_above(std::size_t offset) const;
 
   SourceText source_;
   YamlValue root_;
