@@ -113,13 +113,14 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
   bool has_no = false;
   std::set<std::string_view> distinct;
   column.is_row_number = true;
+  double first_number = 0.0;
   for (const std::size_t r : sample_rows) {
     const std::string_view text = table.cell(r, column.csv_column_index).text;
     const auto number = parse_cell_number(text, DecimalMark::point);
-    column.sample_numbers.push_back(number.value_or(0.0));
+    if (r == sample_rows[0]) first_number = number.value_or(0.0);
     column.is_row_number =
         column.is_row_number && number &&
-        *number - column.sample_numbers[0] == static_cast<double>(r - sample_rows[0]);
+        *number - first_number == static_cast<double>(r - sample_rows[0]);
     ParsedDate& parsed_date = column.sample_dates.emplace_back();
     if (is_missing_value(text)) continue;
     ++column.non_empty_count;
@@ -146,7 +147,7 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
       column.first_non_status_cell_text = text;
   }
   column.is_row_number = column.is_row_number && sample_rows.size() > 2 &&
-                         (column.sample_numbers[0] == 0 || column.sample_numbers[0] == 1);
+                         (first_number == 0 || first_number == 1);
   column.has_yes_and_no = has_yes && has_no;
   column.distinct_value_count = distinct.size();
 }

@@ -48,7 +48,6 @@ struct CsvColumnProfile {
   bool is_row_number = false;  ///< the cells count up from 0 or 1
   std::string
       first_non_status_cell_text;        ///< first cell that is neither a boolean nor a status word
-  std::vector<double> sample_numbers;    ///< one per sampled row; 0 if the cell is not a number
   std::vector<ParsedDate> sample_dates;  ///< one per sampled row
   std::vector<CellDuration> sample_durations;
   std::string first_maintenance_mention;  ///< first cell that mentions planned maintenance, if any

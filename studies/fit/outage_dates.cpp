@@ -9,57 +9,40 @@
 #include "studies/fit/vocabulary.hpp"
 
 namespace nines {
-namespace {
 
-using Words = std::initializer_list<std::string_view>;
-
-bool has_any_part(const std::string& text, Words parts) {
-  return std::ranges::any_of(parts, [&](auto part) { return text.find(part) != text.npos; });
-}
-
-/// Returns "impact" for "Impact end", or nullopt if the name has none of `bounds`.
-std::optional<std::string> subject_of(const CsvColumnProfile& column, Words bounds) {
-  std::string name = join(strip_date_time_words(column.name_words), "");
-  for (const std::string_view bound : bounds) {
-    if (const std::size_t at = name.rfind(bound); at != std::string::npos)
-      return name.erase(at, bound.size());
-  }
-  return std::nullopt;
-}
-
-int pair_score(const CsvColumnProfile& start, const CsvColumnProfile& end, bool is_first_start) {
-  const auto is_forecast = [](const CsvColumnProfile& column) {
-    return has_any_part(join(column.name_words, " "), {"plan", "scheduled", "estimated", "expected",
-                                                       "target", "due", "soll", "예정", "계획"});
+bool reject_ambiguous_dates(const std::vector<CsvColumnProfile>& columns,
+                            const ColumnIndicesByRole& roles, const LifetimeTableOptions& options,
+                            Diagnostics& diagnostics) {
+  const auto end_rank = [](const CsvColumnProfile& column) {
+    return std::pair(name_match_rank(ColumnRole::restore_date, column.name_words),
+                     name_match_rank(ColumnRole::removal_date, column.name_words));
   };
-  const auto subject = subject_of(start, {"started", "start", "beginn", "begin", "시작"});
-  const bool is_pair =
-      subject && subject == subject_of(end, {"ended", "ende", "end", "stop", "finish", "종료"});
-  const bool is_of_outage =
-      is_pair && (subject->empty() || subject == "at" ||
-                  has_any_part(*subject, {"impact", "actual", "outage", "down"}));
-  const bool is_plain_start = subject == "" || subject == "at";  // better than "created"
-  const int fit = is_of_outage ? 2 : (is_pair && is_first_start) || is_plain_start ? 1 : 0;
-  return fit - (is_forecast(start) ? 3 : 0) - (is_forecast(end) ? 3 : 0);
-}
-
-}  // namespace
-
-void choose_outage_dates(const std::vector<CsvColumnProfile>& columns, ColumnIndicesByRole& roles) {
-  const std::size_t first_start = *roles.failure_date;
-  int best = pair_score(columns[first_start], columns[*roles.restore_date], true);
-  for (std::size_t s = 0; s < columns.size(); ++s) {
-    if (!columns[s].is_mostly_dates() || !is_outage_start_name(columns[s].name_words)) continue;
-    for (std::size_t e = 0; e < columns.size(); ++e) {
-      if (e == s || !columns[e].is_mostly_dates() || !is_outage_end_name(columns[e].name_words))
-        continue;
-      const int score = pair_score(columns[s], columns[e], s == first_start);
-      if (score <= best) continue;
-      best = score;
-      roles.failure_date = s;
-      roles.restore_date = e;
+  for (std::size_t c = 0; c < columns.size(); ++c) {
+    const CsvColumnProfile& other = columns[c];
+    if (c == roles.failure_date || c == roles.restore_date || !other.is_mostly_dates()) continue;
+    const bool may_be_start = options.start_column.empty() &&
+                              is_outage_start_name(other.name_words) &&
+                              !is_outage_end_name(other.name_words);
+    // "Resolved" says more than "Closed", but "Planned end" says no more than "Actual end".
+    const bool may_be_end =
+        options.end_column.empty() && roles.restore_date && is_outage_end_name(other.name_words) &&
+        (!options.start_column.empty() || end_rank(other) == end_rank(columns[*roles.restore_date]));
+    if (!may_be_start && !may_be_end) continue;
+    std::vector<std::string> dates;
+    for (const CsvColumnProfile& column : columns) {
+      if (column.is_mostly_dates()) dates.push_back(shell_quote(column.name));
     }
+    diagnostics.add_error(
+        other.header_cell.span,
+        verbatim(fmt::format("cannot tell whether an outage {} at '{}' or at '{}'",
+                             may_be_start ? "starts" : "ends",
+                             columns[may_be_start ? *roles.failure_date : *roles.restore_date].name,
+                             other.name)),
+        verbatim(fmt::format("add --start-column and --{}-column, choosing from: {}",
+                             roles.restore_date ? "end" : "duration", join(dates, ", "))));
+    return true;
   }
+  return false;
 }
 
 bool may_hold_points_in_time(const CsvColumnProfile& column) {

@@ -1,4 +1,4 @@
-// Chooses the start and end of outages in a table that has more than two columns of dates.
+// Asks for the start and end of outages in a table that has more than two columns of dates.
 #pragma once
 
 #include <vector>
@@ -7,9 +7,11 @@
 
 namespace nines {
 
-/// Replaces the first match of each name by a pair that belongs together ("Impact start", "Impact
-/// end"), and planned times by actual ones.
-void choose_outage_dates(const std::vector<CsvColumnProfile>& columns, ColumnIndicesByRole& roles);
+/// Reports an error, and returns true, if a column that `options` leave open could as well be the
+/// start or the end. `roles` must have a start.
+bool reject_ambiguous_dates(const std::vector<CsvColumnProfile>& columns,
+                            const ColumnIndicesByRole& roles, const LifetimeTableOptions& options,
+                            Diagnostics& diagnostics);
 
 /// True for a column of dates or times of day, also if they are written in an unknown way.
 bool may_hold_points_in_time(const CsvColumnProfile& column);

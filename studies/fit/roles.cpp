@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <functional>
 #include <string_view>
 
@@ -27,17 +26,6 @@ bool is_generic_time_name(const std::vector<std::string>& words) {
   });
 }
 
-/// Returns true if two columns have a constant ratio, within 2 %, e.g. an age in days and hours.
-bool are_proportional(const CsvColumnProfile& a, const CsvColumnProfile& b) {
-  double ratio = 0.0;
-  for (std::size_t i = 0; i < std::min(a.sample_numbers.size(), b.sample_numbers.size()); ++i) {
-    if (a.sample_numbers[i] == 0 || b.sample_numbers[i] == 0) continue;
-    const double row_ratio = a.sample_numbers[i] / b.sample_numbers[i];
-    if (ratio == 0) ratio = row_ratio;
-    if (std::fabs(row_ratio / ratio - 1) > 0.02) return false;
-  }
-  return ratio > 0;
-}
 
 std::optional<double> upper_median(std::vector<double> values) {
   if (values.empty()) return std::nullopt;
@@ -82,9 +70,9 @@ class ColumnRoleFinder {
     find_delayed_entry_column();
     if (!diagnostics_.empty()) return roles_;
     find_date_columns(looks_like_outage_log());
-    if (roles_.is_outage_log) choose_outage_dates(columns_, roles_);
     pair_time_of_day_columns();
-    if (roles_.is_outage_log) warn_of_unused_times(columns_, roles_, diagnostics_);
+    if (roles_.is_outage_log && !reject_ambiguous_dates(columns_, roles_, options_, diagnostics_))
+      warn_of_unused_times(columns_, roles_, diagnostics_);
     find_repair_time_column();
     if (!roles_.lifetime) {
       find_lifetime_column(looks_like_outage_log());
@@ -215,12 +203,6 @@ class ColumnRoleFinder {
 
   bool guess_if_periods_are_outages(ColumnIndex begin, ColumnIndex end) {
     if (!begin || !end || begin == end) return false;
-    ColumnIndicesByRole as_outages;
-    as_outages.failure_date = begin;
-    as_outages.restore_date = end;
-    choose_outage_dates(columns_, as_outages);
-    begin = as_outages.failure_date;
-    end = as_outages.restore_date;
     return guess_if_outages(
         median_time_between_dates_s(columns_[*begin], columns_[*end]), columns_[*begin],
         fmt::format("the periods from '{}' to '{}'", columns_[*begin].name, columns_[*end].name));
@@ -439,7 +421,8 @@ class ColumnRoleFinder {
             kGenericNameRank;
     if (has_specific_dates && (is_vague || !parse_header_unit(columns_[best].name).unit_s)) return;
     roles_.lifetime = best;
-    report_ambiguous_lifetime_column(candidates);
+    if (candidates.size() > 1)
+      report_ambiguous_lifetime_column(columns_[best], columns_[candidates[1]]);
   }
 
   /// Reports an error and returns true if the table has "start" and "stop" columns that are not
@@ -473,22 +456,15 @@ class ColumnRoleFinder {
     return true;
   }
 
-  /// Reports an error if two columns may hold the lifetimes, unless they differ only in unit.
-  void report_ambiguous_lifetime_column(const std::vector<std::size_t>& candidates) {
-    const CsvColumnProfile& a = columns_[candidates[0]];
-    for (std::size_t i = 1; i < candidates.size(); ++i) {
-      const CsvColumnProfile& b = columns_[candidates[i]];
-      if (are_proportional(a, b)) continue;
-      if (fold_text(a.name) == fold_text(b.name)) {
-        diagnostics_.add_error(b.header_cell.span, Message("two columns are named '{}'", b.name),
-                               "save each table in a separate file");
-      } else {
-        diagnostics_.add_error(
-            b.header_cell.span,
-            Message("cannot tell whether column '{}' or '{}' holds the lifetimes", a.name, b.name),
-            Message("add {} or {}", format_time_option_hint(a), format_time_option_hint(b)));
-      }
-      return;
+  void report_ambiguous_lifetime_column(const CsvColumnProfile& a, const CsvColumnProfile& b) {
+    if (fold_text(a.name) == fold_text(b.name)) {
+      diagnostics_.add_error(b.header_cell.span, Message("two columns are named '{}'", b.name),
+                             "save each table in a separate file");
+    } else {
+      diagnostics_.add_error(
+          b.header_cell.span,
+          Message("cannot tell whether column '{}' or '{}' holds the lifetimes", a.name, b.name),
+          Message("add {} or {}", format_time_option_hint(a), format_time_option_hint(b)));
     }
   }
 
@@ -520,6 +496,11 @@ class ColumnRoleFinder {
 
   // ---- Status columns ----
 
+  static bool holds_status_words(const CsvColumnProfile& c) {
+    return c.status_word_count > 0 &&
+           c.status_word_count + c.boolean_cell_count == c.non_empty_count;
+  }
+
   static bool may_be_status(const CsvColumnProfile& c) {
     const int rank = name_match_rank(ColumnRole::status, c.name_words);
     if (c.is_mostly_dates() || c.non_empty_count == 0) return false;
@@ -540,12 +521,6 @@ class ColumnRoleFinder {
     }
     const auto named = best_matching_columns(ColumnRole::status, may_be_status);
     if (!named.empty()) roles_.status = named[0];
-    for (std::size_t i = 0; i < columns_.size() && !roles_.status; ++i) {
-      const CsvColumnProfile& c = columns_[i];
-      if (!has_assigned_role(i) && c.status_word_count > 0 &&
-          c.status_word_count + c.boolean_cell_count == c.non_empty_count)
-        roles_.status = i;
-    }
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const CsvColumnProfile& c = columns_[i];
       if (has_assigned_role(i) || i == roles_.status || c.non_empty_count == 0 ||
@@ -611,7 +586,7 @@ class ColumnRoleFinder {
           "add --status none if each row is one failed unit; otherwise use one row per unit");
       return true;
     }
-    if (!has_end_date && c.is_boolean() && c.has_yes_and_no) {
+    if (holds_status_words(c) || (!has_end_date && c.is_boolean() && c.has_yes_and_no)) {
       report_ambiguous_status_columns();
       return true;
     }
@@ -626,13 +601,14 @@ class ColumnRoleFinder {
     return false;
   }
 
-  /// Reports an error that asks which boolean column, if any, is the status.
+  /// Reports an error that asks which column, if any, is the status.
   void report_ambiguous_status_columns() {
     constexpr std::size_t kMaxSuggestions = 4;
     std::vector<const CsvColumnProfile*> candidates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
       const CsvColumnProfile& c = columns_[i];
-      if (!has_assigned_role(i) && c.is_boolean() && c.has_yes_and_no) candidates.push_back(&c);
+      if (!has_assigned_role(i) && (holds_status_words(c) || (c.is_boolean() && c.has_yes_and_no)))
+        candidates.push_back(&c);
     }
     std::string hint;
     for (std::size_t i = 0; i < std::min(candidates.size(), kMaxSuggestions); ++i) {

@@ -41,7 +41,8 @@ class IncidentTimeFinder {
       roles_.restore_date.reset();
     if (!roles_.failure_date || !(roles_.restore_date || roles_.repair_time)) {
       ask_for_columns();
-    } else if (!start || !(end || duration)) {
+    } else if ((!start || !(end || duration)) &&
+               !reject_ambiguous_dates(columns_, roles_, options_, diagnostics_)) {
       warn_of_unused_times(columns_, roles_, diagnostics_);
     }
     return roles_;

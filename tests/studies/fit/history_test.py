@@ -158,15 +158,16 @@ class Readings(RecordTest):
                 "a,2025-01-01,2025-01-01,30\n")
         self.assertEqual([end - begin for _, begin, end, _ in self.read(text)], [45, 30])
 
-    def test_of_several_dates_those_of_the_outage_count(self):
+    def test_of_several_dates_the_user_names_those_of_the_outage(self):
         for header in ("Created,Resolved,Impact start,Impact end",
                        "planned start,planned end,actual start,actual end"):
             text = (f"host,{header}\na,{date(DAY)},{date(5 * DAY)},{self.A},{self.A_END}\n"
                     f"b,{date(6 * DAY)},{date(7 * DAY)},{self.B},{self.B_END}\n")
-            self.assertEqual(self.read(text), self.BOTH)
-            self.assertIn("mean=37.5min", self.fit(text))
-            self.assertIn("--end-column", self.warnings(text))
-            start, end = header.split(",")[:2]
+            self.assertIn("add --start-column and --end-column", self.refusal(text))
+            start, end, actual_start, actual_end = header.split(",")
+            actual = f"--start-column={actual_start}", f"--end-column={actual_end}"
+            self.assertIn("an outage ends", self.refusal(text, actual[0]))
+            self.assertEqual(self.read(text, *actual), self.BOTH)
             others = f"--start-column={start}", f"--end-column={end}"
             self.assertEqual(self.read(text, *others)[0], ("a", 1440, 7200, ""))
             self.assertEqual(self.warnings(text, *others), "")
