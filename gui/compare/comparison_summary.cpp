@@ -46,6 +46,16 @@ const DesignDifference* find_difference_from_baseline(const DesignInComparison& 
   return it == differences.end() ? nullptr : &*it;
 }
 
+bool has_other_downtime(const ComparedDesign& design, const ComparedDesign& earlier,
+                        const std::string& service) {
+  const auto found = design.differences_from_earlier.find(earlier.name);
+  return found != design.differences_from_earlier.end() &&
+         std::ranges::any_of(found->second, [&](const DesignDifference& d) {
+           return d.measure == ComparedMeasure::unavailability && d.service == service &&
+                  d.is_significant() && !is_zero_difference(d);
+         });
+}
+
 /// Returns the service with the largest significant change in downtime, or else the first service.
 std::string most_affected_service(const std::vector<DesignInComparison>& designs) {
   std::string name = designs[0].diagram_content.topology->services.empty()
@@ -112,13 +122,11 @@ QString format_headline(const std::vector<DesignInComparison>& designs,
   }
   if (designs.size() > 2) {
     const DesignInComparison& best = *std::ranges::min_element(designs, {}, unavailability_of);
-    // Run-by-run (paired) differences in downtime exist only between a design and the baseline.
-    // For any other two designs, compare the confidence intervals of their unavailability.
     const auto is_worse_than_best = [&](const DesignInComparison& other) {
       if (&best == designs.data() || &other == designs.data())
         return differs(&best == designs.data() ? other : best);
-      return find_service(other, service)->unavailability.low >
-             find_service(best, service)->unavailability.high;
+      return has_other_downtime(*best.result, *other.result, service) ||
+             has_other_downtime(*other.result, *best.result, service);
     };
     QStringList tied_for_best;
     for (const DesignInComparison& design : designs) {

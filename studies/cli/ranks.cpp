@@ -11,8 +11,8 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/study/block_store.hpp"
 #include "studies/study/rank_pool.hpp"
-#include "studies/study/store/block_store.hpp"
 
 namespace nines::cli {
 namespace {

@@ -149,9 +149,4 @@ std::unique_ptr<BlockWorker> make_plain_run_worker(
     const System& system, const Campaign& campaign, const WarmUp& warm_up,
     EqualServices equal_services = EqualServices::copied);
 
-/// Returns how many leading values of `series` belong to the initial transient: a multiple of 5, or
-/// nullopt if the transient fills half of the series. Uses MSER-5 (White, Cobb, Spratt, "A
-/// comparison of five steady-state truncation heuristics for simulation", WSC 2000).
-std::optional<std::size_t> mser5_truncation_point(const std::vector<double>& series);
-
 }  // namespace nines

@@ -118,9 +118,8 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
     const std::string_view text = table.cell(r, column.csv_column_index).text;
     const auto number = parse_cell_number(text, DecimalMark::point);
     if (r == sample_rows[0]) first_number = number.value_or(0.0);
-    column.is_row_number =
-        column.is_row_number && number &&
-        *number - first_number == static_cast<double>(r - sample_rows[0]);
+    column.is_row_number = column.is_row_number && number &&
+                           *number - first_number == static_cast<double>(r - sample_rows[0]);
     ParsedDate& parsed_date = column.sample_dates.emplace_back();
     if (is_missing_value(text)) continue;
     ++column.non_empty_count;
@@ -146,8 +145,8 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
     if (meaning == StatusCellMeaning::unknown && column.first_non_status_cell_text.empty())
       column.first_non_status_cell_text = text;
   }
-  column.is_row_number = column.is_row_number && sample_rows.size() > 2 &&
-                         (first_number == 0 || first_number == 1);
+  column.is_row_number =
+      column.is_row_number && sample_rows.size() > 2 && (first_number == 0 || first_number == 1);
   column.has_yes_and_no = has_yes && has_no;
   column.distinct_value_count = distinct.size();
 }

@@ -24,9 +24,10 @@ bool reject_ambiguous_dates(const std::vector<CsvColumnProfile>& columns,
                               is_outage_start_name(other.name_words) &&
                               !is_outage_end_name(other.name_words);
     // "Resolved" says more than "Closed", but "Planned end" says no more than "Actual end".
-    const bool may_be_end =
-        options.end_column.empty() && roles.restore_date && is_outage_end_name(other.name_words) &&
-        (!options.start_column.empty() || end_rank(other) == end_rank(columns[*roles.restore_date]));
+    const bool may_be_end = options.end_column.empty() && roles.restore_date &&
+                            is_outage_end_name(other.name_words) &&
+                            (!options.start_column.empty() ||
+                             end_rank(other) == end_rank(columns[*roles.restore_date]));
     if (!may_be_start && !may_be_end) continue;
     std::vector<std::string> dates;
     for (const CsvColumnProfile& column : columns) {
@@ -34,10 +35,9 @@ bool reject_ambiguous_dates(const std::vector<CsvColumnProfile>& columns,
     }
     diagnostics.add_error(
         other.header_cell.span,
-        verbatim(fmt::format("cannot tell whether an outage {} at '{}' or at '{}'",
-                             may_be_start ? "starts" : "ends",
-                             columns[may_be_start ? *roles.failure_date : *roles.restore_date].name,
-                             other.name)),
+        verbatim(fmt::format(
+            "cannot tell whether an outage {} at '{}' or at '{}'", may_be_start ? "starts" : "ends",
+            columns[may_be_start ? *roles.failure_date : *roles.restore_date].name, other.name)),
         verbatim(fmt::format("add --start-column and --{}-column, choosing from: {}",
                              roles.restore_date ? "end" : "duration", join(dates, ", "))));
     return true;

@@ -26,7 +26,6 @@ bool is_generic_time_name(const std::vector<std::string>& words) {
   });
 }
 
-
 std::optional<double> upper_median(std::vector<double> values) {
   if (values.empty()) return std::nullopt;
   std::ranges::sort(values);

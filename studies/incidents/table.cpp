@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
 #include "studies/estimate/data_loss.hpp"
 #include "studies/incidents/verdicts.hpp"
@@ -171,7 +172,10 @@ void add_incidents(const System& system, const Campaign& campaign, const Campaig
     }
     const auto rest_of = [&](double total, double Incident::*part) {
       const double rest = total - IncidentTableBuilder::sum_of(rows, part);
-      return rest > 1e-9 * total ? rest : 0.0;
+      const double rounding_error = 1e-9 * total;
+      CHECK(!(rest < -rounding_error), "the incidents exceed their total of {} by {}", total,
+            -rest);
+      return rest > rounding_error ? rest : 0.0;
     };
     service.incidents = {rows, rest_of(down_s, &Incident::downtime_per_year_s),
                          rest_of(lost, &Incident::lost_writes_per_year)};

@@ -1,5 +1,10 @@
 // Builds each service's table of incidents. Trials describe the single events. Rare-event sampling
 // adds the combinations, and divides the yearly figures among all rows.
+//
+// Invariants:
+//  - The yearly figures come from the estimates, and the table only divides them: for each figure,
+//    the rows never exceed the total, and the remainder is what they leave.
+//  - A row with trials is always shown.
 #pragma once
 
 #include "studies/estimate/estimates.hpp"

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -98,6 +99,8 @@ struct ComparedDesign {
   Assessment estimates;
   std::vector<DesignDifference> differences;  ///< from the baseline; empty for the baseline itself
   std::vector<IncidentChanges> incident_changes = {};  ///< likewise
+  /// From each earlier design other than the baseline, by its name.
+  std::map<std::string, std::vector<DesignDifference>> differences_from_earlier = {};
 };
 
 /// True if the difference `d` of `design` exceeds `margin` once both designs have typical values.

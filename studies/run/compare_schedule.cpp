@@ -133,6 +133,10 @@ class ComparisonSchedule {
     for (std::size_t i = 1; i < drivers_.size(); ++i) {
       designs_[i].differences =
           compute_measure_differences(view_of(0), view_of(i), campaign_.confidence);
+      for (std::size_t earlier = 1; earlier < i; ++earlier) {
+        designs_[i].differences_from_earlier[designs_[earlier].name] =
+            compute_measure_differences(view_of(earlier), view_of(i), campaign_.confidence);
+      }
       add_incident_changes(i);
       if (inputs_[0].is_imported && inputs_[i].is_imported) adapt_differences_of_imports(i);
     }

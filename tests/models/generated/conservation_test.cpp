@@ -240,9 +240,13 @@ TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) 
                                study_results = format_estimates(result->assessment(), digits);
                              });
     run_scheduler(scheduler, {2});
-    Estimates direct = estimate(*system, campaign, run_campaign(*system, campaign));
-    limit_lost_writes_to_all_writes(*system, direct);
-    const std::string direct_results = format_estimates(direct, digits);
+    DesignDriver direct(
+        std::make_shared<CompiledDesign>(compile_design(*system, &topology, campaign)));
+    direct.follow_stopping_rules();
+    direct.request_caveats();
+    direct.request_rare_cause_check();
+    run_drivers({&direct}, {1});
+    const std::string direct_results = format_estimates(direct.assessment(), digits);
     return study_results == direct_results
                ? ""
                : fmt::format("a study says\n{}and a run\n{}", study_results, direct_results);

@@ -12,6 +12,7 @@
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/period.hpp"
 #include "studies/estimate/rows.hpp"
+#include "studies/estimate/warm_up.hpp"
 #include "studies/exact/exact.hpp"
 #include "studies/nines.hpp"
 #include "studies/rare_events/estimates/combine.hpp"

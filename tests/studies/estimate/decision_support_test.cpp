@@ -14,6 +14,7 @@
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/assumption_check.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "studies/run/runner.hpp"
 #include "studies/run/simulate.hpp"
 #include "studies/study/sensitivity.hpp"
 #include "tests/support/support.hpp"
@@ -256,10 +257,15 @@ TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
     Campaign campaign = default_campaign(topology);
     campaign.runs = 4;
     campaign.horizon_s = kYear_s / 4;
-    campaign.checks_assumptions = true;
-    const CampaignResult result = simulate(topology, campaign);
-    const CampaignOutcome& outcome = result.outcome;
-    const Assessment& estimates = result.estimates;
+    // Without trials of events, which add the table of incidents.
+    DesignDriver driver(
+        std::make_shared<CompiledDesign>(compile_design(topology.system(), &topology, campaign)));
+    driver.follow_stopping_rules();
+    driver.request_typical_runs();
+    run_drivers({&driver}, {1});
+    const CampaignOutcome& outcome = driver.outcome();
+    Assessment estimates = driver.assessment();
+    name_assumptions_that_matter(driver, {1}, estimates);
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
       const report::RunSummaryText summary =
           report::make_summary({topology, campaign, outcome, estimates}, {language, name});

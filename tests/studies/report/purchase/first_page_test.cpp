@@ -17,8 +17,10 @@ PurchaseAnalysis analyse_without_sensitivity(const std::string& factors,
   LoadedStudy loaded =
       load_inline_study(factors + fmt::format("plan: {{runs_at_most: {}}}\n", runs), topology_yaml);
   loaded.texts.rare_event_sampling_disabled = true;
+  ask_for_precision(loaded);
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, nullptr);
+  scheduler.assess_listed_designs();
   run_scheduler(scheduler, {1});
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
   simulate_year_forecasts(purchase, {.workers = {1}});
@@ -36,7 +38,7 @@ TEST(PurchaseFirstPage, TheChoiceIsDeliveredBeforeTheSensitivityAnalysis) {
       load_inline_study(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("40")),
       {.workers = {1},
        .on_preliminary_result = [&](const PurchaseAnalysis& p) { delivered.push_back(p); }});
-  ASSERT_EQ(delivered.size(), 3U);
+  ASSERT_EQ(delivered.size(), 2U);
   EXPECT_EQ(delivered.front().chosen_index, result.chosen_index);
   EXPECT_TRUE(has_text(first_page(delivered.front()), "Buy nothing"));
   EXPECT_TRUE(delivered.back().assumptions.empty());

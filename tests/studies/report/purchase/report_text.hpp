@@ -8,9 +8,14 @@
 
 namespace nines::purchase_test {
 
+/// As `--precision 1%` does: enough to compare the figures with closed forms.
+inline void ask_for_precision(LoadedStudy& loaded) { loaded.study->plan_settings.precision = 0.01; }
+
 inline PurchaseAnalysis analyse(const std::string& study_yaml, const std::string& topology_yaml,
                                 unsigned threads = 1) {
-  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.workers = {threads}});
+  LoadedStudy loaded = load_inline_study(study_yaml, topology_yaml);
+  ask_for_precision(loaded);
+  return analyse_purchase(loaded, {.workers = {threads}});
 }
 
 /// Removes the tags, ends each table cell with "|", and makes non-breaking spaces ordinary.

@@ -100,8 +100,11 @@ TEST(TerraformInput, GivesTheSameTopologyInAnyOrderAndEncoding) {
   const std::string expected = import_json(plan).topology_yaml;
   for_each_value(plan, [](Json& value) {
     if (value.is_object()) {
-      const Json::object_t members = value;
-      value = Json::object_t(members.rbegin(), members.rend());
+      const auto& members = value.get_ref<const Json::object_t&>();
+      Json reversed = Json::object();
+      for (auto member = members.rbegin(); member != members.rend(); ++member)
+        reversed[member->first] = member->second;
+      value = std::move(reversed);
     }
     if (value.is_array() && !value.empty() && value.front().is_object())
       std::reverse(value.begin(), value.end());

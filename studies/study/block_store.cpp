@@ -1,4 +1,4 @@
-#include "studies/study/store/block_store.hpp"
+#include "studies/study/block_store.hpp"
 
 #include <filesystem>
 
