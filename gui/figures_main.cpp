@@ -12,8 +12,8 @@
 #include "engine/base/json.hpp"
 #include "gui/charts/chart_view.hpp"
 #include "studies/report/charts/study_charts.hpp"
-#include "studies/study/resume.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
+#include "studies/sweeps/resume.hpp"
 
 namespace {
 

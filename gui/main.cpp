@@ -16,7 +16,7 @@
 #include "gui/window/main_window.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "gui/work/export.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 #include "topologies/importing/config_files.hpp"
 #include "topologies/importing/import.hpp"
 

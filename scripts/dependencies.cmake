@@ -58,7 +58,7 @@ elseif(NINES_PYTHON)
   endif()
 endif()
 
-# nines loads MPI at run time and needs none to build (studies/study/mpi_api.hpp). If there is one,
+# nines loads MPI at run time and needs none to build (studies/sweeps/mpi_api.hpp). If there is one,
 # its path is kept, because a cluster's MPI is often outside the dynamic linker's folders.
 find_program(NINES_MPIRUN mpirun)
 if(NINES_MPIRUN AND NOT NINES_PORTABLE)

@@ -1,16 +1,16 @@
 # Estimates, studies, reports, the command line and the public APIs.
 set(version_header ${PROJECT_BINARY_DIR}/generated/nines_version.hpp)
 set(write_version ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION}
-  -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/version/version.cmake)
+  -DOUTPUT=${version_header} -P ${CMAKE_CURRENT_SOURCE_DIR}/simulation/version/version.cmake)
 execute_process(COMMAND ${write_version})  # for tools that read the sources before a build
 add_custom_target(nines_version COMMAND ${write_version} BYPRODUCTS ${version_header} VERBATIM)
-set_source_files_properties(version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(simulation/version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*.cpp run/*.cpp
-  playback/*.cpp uncertainty/*.cpp study/*.cpp plan/*.cpp purchase/*.cpp fit/*.cpp
-  assessment/*.cpp incidents/*.cpp review/*.cpp search/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS simulation/*.cpp sweeps/*.cpp planning/*.cpp
+  records/*.cpp teaching/playback/*.cpp)
 # Rare-event sampling spends its time here.
-file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
+file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS simulation/rare_events/*.cpp)
+list(REMOVE_ITEM sources ${rare_events})
 add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 nines_compile_in_units(nines_rare_events 400)
@@ -19,7 +19,7 @@ target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE ex
 nines_compile_in_units(nines_studies 270)
 nines_link_first(nines_studies)
 add_dependencies(nines_studies nines_version)
-target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp
+target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see simulation/version/version.hpp
 target_compile_definitions(nines_studies PRIVATE $<$<BOOL:${NINES_MPI}>:NINES_WITH_MPI>)
 
 # For programs of others: one header, and nothing that it needs besides.
@@ -44,7 +44,7 @@ if(NOT NINES_PORTABLE)  # C++ objects cannot pass between two copies of the runt
     ${CMAKE_CURRENT_BINARY_DIR}/ninesConfigVersion.cmake DESTINATION ${config} COMPONENT nines)
 endif()
 
-file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS teaching/lesson/*.cpp)
 add_library(nines_lesson STATIC ${sources})
 target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_cold)
 nines_compile_in_units(nines_lesson 300)
@@ -66,14 +66,14 @@ add_library(nines_report STATIC ${sources})
 target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_cold)
 nines_compile_in_units(nines_report 300)
 
-file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp)
+file(GLOB sources CONFIGURE_DEPENDS interfaces/cli/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
 target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold
   rt)  # has the timers before glibc 2.34
 nines_compile_in_units(nines_cli 200)
 
-add_executable(nines cli/main.cpp)
+add_executable(nines interfaces/cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli nines_cold)
 install(TARGETS nines COMPONENT nines)
 install(DIRECTORY library lessons DESTINATION ${NINES_DATA_FOLDER}/studies COMPONENT nines)
@@ -88,12 +88,13 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/study.schema.json
 # `import nines`, for the Python that is installed with pybind11. It runs the program for some calls.
 if(pybind11_FOUND)
   set(package ${CMAKE_CURRENT_BINARY_DIR}/python/nines)
-  pybind11_add_module(nines_python MODULE NO_EXTRAS python/module.cpp)
+  pybind11_add_module(nines_python MODULE NO_EXTRAS interfaces/python/module.cpp)
   set_target_properties(nines_python PROPERTIES OUTPUT_NAME _core UNITY_BUILD OFF
     LIBRARY_OUTPUT_DIRECTORY ${package})
   target_link_libraries(nines_python PRIVATE nines_report nines_cold)
   add_dependencies(nines_python nines)
-  file(GLOB python_files CONFIGURE_DEPENDS python/nines/*.py python/nines/*.pyi python/nines/*.typed)
+  file(GLOB python_files CONFIGURE_DEPENDS interfaces/python/nines/*.py
+    interfaces/python/nines/*.pyi interfaces/python/nines/*.typed)
   foreach(file ${python_files})
     cmake_path(GET file FILENAME name)
     configure_file(${file} ${package}/${name} COPYONLY)

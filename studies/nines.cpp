@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/named_estimates.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

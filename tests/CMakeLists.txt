@@ -85,7 +85,7 @@ endfunction()
 nines_test(exact_tests LABEL exact TESTS reference/exact reference/structure
   LIBRARIES nines_studies)
 nines_test(agreement_tests LABEL agreement TESTS agreement LIBRARIES nines_studies)
-nines_test(lesson_tests AT_ONCE LABEL reference TESTS studies/lesson reference/textbook
+nines_test(lesson_tests AT_ONCE LABEL reference TESTS studies/teaching/lesson reference/textbook
   LIBRARIES nines_cli)
 nines_test(reference_tests LABEL reference TESTS reference
   LIBRARIES nines_studies)
@@ -184,54 +184,55 @@ target_link_options(editing_tests PRIVATE LINKER:--wrap=_ZNK5nines7Message7engli
 nines_test(topologies_tests AT_ONCE LABEL topologies TESTS topologies SOURCES support/apply_hint.cpp
   LIBRARIES nines_import)
 # Imported configurations that are simulated, and the commands that take them.
-nines_test(review_tests LABEL reference TESTS studies/review LIBRARIES nines_report)
+nines_test(review_tests LABEL reference TESTS studies/planning/review LIBRARIES nines_report)
 add_dependencies(review_tests nines)
 nines_test(source_layout_tests LABEL tidy TESTS source_layout)
-nines_test(coverage_tests LABEL long TESTS studies/estimate/coverage
-  studies/run/large_model_coverage LIBRARIES nines_studies)
-nines_test(estimate_tests LABEL experiments TESTS studies/estimate studies/fit
-  studies/rare_events studies/run studies/uncertainty
+nines_test(coverage_tests LABEL long TESTS studies/simulation/estimate/coverage
+  studies/simulation/run/large_model_coverage LIBRARIES nines_studies)
+nines_test(estimate_tests LABEL experiments TESTS studies/simulation/estimate studies/records
+  studies/simulation/rare_events studies/simulation/run studies/simulation/uncertainty
   LIBRARIES nines_cli nines_library nines_reference)
 add_dependencies(estimate_tests nines)
-nines_test(purchase_tests LABEL reference TESTS studies/purchase studies/plan/plan_command
-  studies/report/purchase studies/report/run/run_report LIBRARIES nines_cli)
+nines_test(purchase_tests LABEL reference TESTS studies/planning/purchase
+  studies/planning/plan/plan_command studies/report/purchase studies/report/run/run_report
+  LIBRARIES nines_cli)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
-nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/study/end_to_end
-  studies/study/store_identity
+nines_test(survival_tests LABEL survival TESTS studies/sweeps/resume studies/sweeps/end_to_end
+  studies/sweeps/store_identity
   LIBRARIES nines_studies external::sqlite)
-nines_test(study_tests LABEL studies TESTS studies/study studies/plan studies/playback
-  SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
-script_test(design_table studies/study/design_table_test.py $<TARGET_FILE:nines>)
-script_test(released_stores studies/study/released_stores_test.py $<TARGET_FILE:nines>
+nines_test(study_tests LABEL studies TESTS studies/sweeps studies/planning/plan
+  studies/teaching/playback SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
+script_test(design_table studies/sweeps/design_table_test.py $<TARGET_FILE:nines>)
+script_test(released_stores studies/sweeps/released_stores_test.py $<TARGET_FILE:nines>
   ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/released)
 set_tests_properties(design_table released_stores PROPERTIES LABELS survival)
-script_test(output_files studies/cli/output_files_test.py $<TARGET_FILE:nines>)
+script_test(output_files studies/interfaces/cli/output_files_test.py $<TARGET_FILE:nines>)
 set_tests_properties(output_files PROPERTIES LABELS cli)
 foreach(suite Plan Outputs Steps Optimum Review)
-  script_test(search.${suite} studies/search/search_test.py $<TARGET_FILE:nines> ${suite})
+  script_test(search.${suite} studies/planning/search/search_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
 endforeach()
 foreach(suite Rules Orders)
-  script_test(search.${suite} studies/search/sizing_test.py $<TARGET_FILE:nines> ${suite})
+  script_test(search.${suite} studies/planning/search/sizing_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(search.${suite} PROPERTIES LABELS search COST 50)
 endforeach()
 foreach(suite Run Losses Compare Plan Examples)
-  script_test(check.${suite} studies/assessment/check_test.py $<TARGET_FILE:nines> ${suite})
+  script_test(check.${suite} studies/simulation/assessment/check_test.py $<TARGET_FILE:nines> ${suite})
   set_tests_properties(check.${suite} PROPERTIES LABELS cli)
 endforeach()
-script_test(downtime.felt studies/estimate/felt_downtime_test.py $<TARGET_FILE:nines>)
-script_test(storage studies/estimate/storage_test.py $<TARGET_FILE:nines>)
-script_test(downtime.even_load studies/estimate/even_load_test.py $<TARGET_FILE:nines> 200)
-script_test(downtime.lifetime studies/estimate/lifetime_test.py $<TARGET_FILE:nines> 100)
-script_test(downtime.causes studies/estimate/cause_minutes_test.py $<TARGET_FILE:nines> 100)
-script_test(one_driver studies/run/same_figures_test.py $<TARGET_FILE:nines>)
+script_test(downtime.felt studies/simulation/estimate/felt_downtime_test.py $<TARGET_FILE:nines>)
+script_test(storage studies/simulation/estimate/storage_test.py $<TARGET_FILE:nines>)
+script_test(downtime.even_load studies/simulation/estimate/even_load_test.py $<TARGET_FILE:nines> 200)
+script_test(downtime.lifetime studies/simulation/estimate/lifetime_test.py $<TARGET_FILE:nines> 100)
+script_test(downtime.causes studies/simulation/estimate/cause_minutes_test.py $<TARGET_FILE:nines> 100)
+script_test(one_driver studies/simulation/run/same_figures_test.py $<TARGET_FILE:nines>)
 add_label(slow one_driver downtime.even_load downtime.lifetime downtime.causes)
 add_label(slow check.Examples search.Plan search.Outputs search.Steps search.Optimum)
 # MPI is optional, so also compile the code that a build without it uses.
-add_library(nines_without_mpi OBJECT ../studies/study/mpi_session.cpp)
+add_library(nines_without_mpi OBJECT ../studies/sweeps/mpi_session.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
-nines_test(verdict_tests LABEL reference TESTS studies/report studies/assessment
+nines_test(verdict_tests LABEL reference TESTS studies/report studies/simulation/assessment
   LIBRARIES nines_cli)
 add_dependencies(verdict_tests nines)
 add_dependencies(lesson_tests nines)
@@ -258,7 +259,7 @@ script_test(real_storage reference/real_storage_test.py $<TARGET_FILE:nines>)
 set_tests_properties(real_storage PROPERTIES LABELS "software;long")
 script_test(real_prometheus reference/real_prometheus_test.py $<TARGET_FILE:nines>)
 set_tests_properties(real_prometheus PROPERTIES LABELS "software;long")
-script_test(history studies/fit/history_test.py $<TARGET_FILE:nines>)
+script_test(history studies/records/history_test.py $<TARGET_FILE:nines>)
 set_tests_properties(history PROPERTIES LABELS experiments)
 # What the scripts do on a machine that installs updates.
 script_test(packages install/packages_test.sh
@@ -296,7 +297,7 @@ set_tests_properties(manual PROPERTIES LABELS "install;slow" COST 100)
 script_test(workflow manual/workflow_test.py
   ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
 set_tests_properties(workflow PROPERTIES LABELS "install;slow")
-nines_test(cli_tests LABEL cli TESTS studies/cli LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
+nines_test(cli_tests LABEL cli TESTS studies/interfaces/cli LIBRARIES fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(cli_tests nines)
 
 if(NINES_GUI)

@@ -68,7 +68,8 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
         }
         EXPECT_NE(included, "mpi.h") << relative << ": use mpi_api.hpp";
         if (included.starts_with("CLI/")) {
-          EXPECT_TRUE(relative.starts_with("studies/cli/")) << relative << " includes " << included;
+          EXPECT_TRUE(relative.starts_with("studies/interfaces/cli/"))
+              << relative << " includes " << included;
         }
       }
     }
@@ -91,7 +92,8 @@ TEST(Folders, HaveNoIncludeCycles) {
         if (std::regex_search(line, match, include)) dependencies.insert(folder_of(match[1]));
       }
       dependencies.erase(folder);
-      EXPECT_FALSE(folder.starts_with("gui") && dependencies.contains("studies/cli")) << path;
+      EXPECT_FALSE(folder.starts_with("gui") && dependencies.contains("studies/interfaces/cli"))
+          << path;
     }
   }
   EXPECT_GT(includes.size(), 40u);
@@ -107,6 +109,22 @@ TEST(Folders, HaveNoIncludeCycles) {
 TEST(Folders, OnlyThePublicInterfaceIsDirectlyInStudies) {
   for (const fs::path& path : source_files("studies")) {
     EXPECT_TRUE(path.parent_path().filename() != "studies" || path.stem() == "nines") << path;
+  }
+}
+
+TEST(Folders, OfStudiesIncludeOnlyEarlierOnes) {
+  const std::vector<std::string> order{"simulation", "sweeps", "planning",  "teaching",
+                                       "records",    "report", "interfaces"};
+  const std::regex include("^#include \"studies/(\\w+)/");
+  for (auto folder = order.begin(); folder != order.end(); ++folder) {
+    for (const fs::path& path : source_files(("studies/" + *folder).c_str())) {
+      for (const std::string& line : read_lines(path)) {
+        std::smatch match;
+        if (!std::regex_search(line, match, include)) continue;
+        EXPECT_NE(std::find(order.begin(), folder + 1, match[1].str()), folder + 1)
+            << path << ": " << line;
+      }
+    }
   }
 }
 
@@ -186,10 +204,11 @@ std::string function_name_at(const std::vector<std::string>& text, std::size_t l
 /// keys.
 bool may_look_up_keys(const std::string& path) {
   static const std::regex allowed(
-      "topologies/(language|document|reading|importing)/.*|topologies/loading/trim\\.cpp"
+      "topologies/(language|document|importing)/.*"
+      "|topologies/loading/(build_topology|ineffective_keys|resolve|short_forms|trim|types)\\.cpp"
       "|topologies/editing/text/(alternatives|prices|quick_fixes|replication_edits)\\.cpp"
       "|gui/forms/short_property_form(_groups|_failures)?\\.cpp"
-      "|studies/(study/definition/(study|bounds|plain_numbers)|lesson/"
+      "|studies/(sweeps/definition/(study|bounds|plain_numbers)|teaching/lesson/"
       "(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }
@@ -213,12 +232,13 @@ TEST(TopologyKeys, AreLookedUpByStringOnlyInReadersAndEditors) {
 
 /// A command that called an estimator itself would leave out warnings, assumptions or rare causes.
 TEST(Estimators, AreCalledOnlyByTheAssessment) {
-  const std::regex allowed("studies/(assessment|estimate|rare_events|fit)/.*");
+  const std::regex allowed("studies/(simulation/(assessment|estimate|rare_events)|records)/.*");
   const std::regex estimator(
       "(^|[^.\\w])(estimate(_separately|_from_branches|_service|_group|_costs)?|warn_of_un(der|"
       "checked)\\w+)"
       "\\(");
-  const std::regex output("gui/.*|studies/(cli|report|python|lesson|review|purchase|nines\\.).*");
+  const std::regex output(
+      "gui/.*|studies/(interfaces|report|teaching/lesson|planning/(review|purchase)|nines\\.).*");
   std::size_t calls = 0;
   for (const char* folder : {"studies", "gui"}) {
     for (const fs::path& path : source_files(folder)) {

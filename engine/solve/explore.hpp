@@ -3,7 +3,8 @@
 // It fires each pending timer in turn; a timer of zero length fires within the same transition.
 //
 // This folder is the numerical solver; start here. chain.hpp defines the CTMC, steady_state.hpp and
-// transient.hpp solve it, and combine.hpp combines independent modules. studies/exact drives them.
+// transient.hpp solve it, and combine.hpp combines independent modules. studies/simulation/exact
+// drives them.
 #pragma once
 
 #include <atomic>

@@ -5,7 +5,7 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines::gui {

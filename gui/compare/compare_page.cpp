@@ -16,7 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/work/configuration_path.hpp"
-#include "studies/estimate/period.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 

@@ -9,14 +9,14 @@
 #include "gui/compare/design_changes.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/period.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {

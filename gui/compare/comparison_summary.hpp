@@ -6,7 +6,7 @@
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/style/painted_page.hpp"
-#include "studies/run/compare.hpp"
+#include "studies/simulation/run/compare.hpp"
 
 namespace nines::gui {
 

@@ -17,7 +17,7 @@
 #include "engine/base/text.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "studies/study/design_cache.hpp"
+#include "studies/sweeps/design_cache.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {

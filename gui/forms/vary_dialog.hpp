@@ -6,7 +6,7 @@
 
 #include <QMenu>
 
-#include "studies/study/definition/study.hpp"
+#include "studies/sweeps/definition/study.hpp"
 
 namespace nines::gui {
 

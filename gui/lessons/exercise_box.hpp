@@ -5,7 +5,7 @@
 #include <QPushButton>
 
 #include "gui/style/painted_page.hpp"
-#include "studies/lesson/grading.hpp"
+#include "studies/teaching/lesson/grading.hpp"
 
 namespace nines::gui {
 

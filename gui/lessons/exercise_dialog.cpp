@@ -8,7 +8,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
 #include "gui/style/typed_values.hpp"
-#include "studies/lesson/grading.hpp"
+#include "studies/teaching/lesson/grading.hpp"
 #include "topologies/editing/text/prices.hpp"
 
 namespace nines::gui {

@@ -7,7 +7,7 @@
 #include "gui/lessons/lesson_text_view.hpp"
 #include "gui/style/style.hpp"
 #include "gui/work/task.hpp"
-#include "studies/lesson/submissions.hpp"
+#include "studies/teaching/lesson/submissions.hpp"
 
 namespace nines::gui {
 

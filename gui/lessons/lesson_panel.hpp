@@ -14,7 +14,7 @@
 #include "gui/lessons/progress.hpp"
 #include "gui/style/retranslator.hpp"
 #include "gui/style/style.hpp"
-#include "studies/lesson/submissions.hpp"
+#include "studies/teaching/lesson/submissions.hpp"
 
 namespace nines::gui {
 

@@ -1,7 +1,7 @@
 // The state of a lesson in progress: the current step, and the student's answers and grades.
 #pragma once
 
-#include "studies/lesson/grading.hpp"
+#include "studies/teaching/lesson/grading.hpp"
 
 namespace nines::gui {
 

@@ -3,7 +3,7 @@
 
 #include <QDir>
 
-#include "studies/lesson/lesson.hpp"
+#include "studies/teaching/lesson/lesson.hpp"
 
 namespace nines::gui {
 

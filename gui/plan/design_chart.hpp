@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "gui/style/painted_page.hpp"
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 
 namespace nines::gui {
 

@@ -11,7 +11,7 @@
 #include "gui/plan/planning_text.hpp"
 #include "gui/plan/purchase_summary.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::gui {

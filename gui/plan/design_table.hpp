@@ -5,7 +5,7 @@
 
 #include <QTableWidget>
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 
 namespace nines::gui {
 

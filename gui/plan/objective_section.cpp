@@ -9,7 +9,7 @@
 #include "gui/plan/planning_text.hpp"
 #include "gui/plan/price_section.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/features/fill.hpp"
+#include "topologies/features/replication/fill.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {

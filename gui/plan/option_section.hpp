@@ -7,7 +7,7 @@
 #include <QMenu>
 
 #include "gui/plan/plan_section.hpp"
-#include "studies/search/design_options.hpp"
+#include "studies/planning/search/design_options.hpp"
 
 namespace nines::gui {
 

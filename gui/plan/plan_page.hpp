@@ -16,8 +16,8 @@
 #include "gui/style/painted_page.hpp"
 #include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
-#include "studies/purchase/purchase.hpp"
-#include "studies/search/search.hpp"
+#include "studies/planning/purchase/purchase.hpp"
+#include "studies/planning/search/search.hpp"
 
 namespace nines::gui {
 

@@ -9,7 +9,7 @@
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
-#include "studies/search/size_ladder.hpp"
+#include "studies/planning/search/size_ladder.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/long_form.hpp"
 #include "topologies/editing/text/prices.hpp"

@@ -10,8 +10,8 @@
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
-#include "topologies/features/costs.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/features/objectives/costs.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines::gui {
 namespace {

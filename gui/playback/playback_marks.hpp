@@ -4,7 +4,7 @@
 #pragma once
 
 #include "gui/diagram/diagram.hpp"
-#include "studies/playback/playback.hpp"
+#include "studies/teaching/playback/playback.hpp"
 
 namespace nines::gui {
 

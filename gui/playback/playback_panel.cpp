@@ -16,8 +16,8 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "studies/playback/incident_replay.hpp"
 #include "studies/report/format/korean.hpp"
+#include "studies/teaching/playback/incident_replay.hpp"
 
 namespace nines::gui {
 namespace {

@@ -18,7 +18,7 @@
 #include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
 #include "gui/work/task.hpp"
-#include "studies/estimate/incident.hpp"
+#include "studies/simulation/estimate/incident.hpp"
 
 namespace nines::gui {
 

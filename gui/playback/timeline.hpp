@@ -4,7 +4,7 @@
 #include <QAbstractScrollArea>
 
 #include "gui/style/theme.hpp"
-#include "studies/playback/playback.hpp"
+#include "studies/teaching/playback/playback.hpp"
 
 namespace nines::gui {
 

@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "studies/playback/playback.hpp"
+#include "studies/teaching/playback/playback.hpp"
 
 namespace nines::gui {
 

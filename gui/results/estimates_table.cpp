@@ -11,9 +11,9 @@
 
 #include "gui/style/formatting.hpp"
 #include "gui/style/theme.hpp"
-#include "studies/estimate/measures.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/simulation/estimate/measures.hpp"
 
 namespace nines::gui {
 namespace {

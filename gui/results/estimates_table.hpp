@@ -4,7 +4,7 @@
 
 #include <QTableWidget>
 
-#include "studies/estimate/named_estimates.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines::gui {

@@ -7,7 +7,7 @@
 
 #include <QString>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "topologies/loading/lazily_compiled.hpp"
 
 namespace nines::gui {

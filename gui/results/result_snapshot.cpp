@@ -1,6 +1,6 @@
 #include "gui/results/result_snapshot.hpp"
 
-#include "studies/estimate/symmetric_shares.hpp"
+#include "studies/simulation/estimate/symmetric_shares.hpp"
 
 namespace nines::gui {
 

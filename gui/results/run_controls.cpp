@@ -8,7 +8,7 @@
 #include "engine/base/cores.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/estimate/period.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {

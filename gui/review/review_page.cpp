@@ -14,8 +14,8 @@
 #include "gui/review/review_summary.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/planning/review/review.hpp"
 #include "studies/report/review/review_output.hpp"
-#include "studies/review/review.hpp"
 
 namespace nines::gui {
 namespace {

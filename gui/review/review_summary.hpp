@@ -6,7 +6,7 @@
 
 #include "gui/review/imported_files.hpp"
 #include "gui/style/painted_page.hpp"
-#include "studies/review/review.hpp"
+#include "studies/planning/review/review.hpp"
 
 namespace nines::gui {
 

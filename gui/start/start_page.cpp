@@ -14,8 +14,8 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

@@ -16,7 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
-#include "studies/study/design_cache.hpp"
+#include "studies/sweeps/design_cache.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/document_edit.hpp"
 #include "topologies/language/reader.hpp"

@@ -7,8 +7,8 @@
 
 #include "engine/base/text.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/run/runner.hpp"
-#include "studies/study/study_scheduler.hpp"
+#include "studies/simulation/run/runner.hpp"
+#include "studies/sweeps/study_scheduler.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::gui {

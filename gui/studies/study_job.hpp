@@ -8,7 +8,7 @@
 #include <QTimer>
 
 #include "gui/work/task.hpp"
-#include "studies/plan/stored_results.hpp"
+#include "studies/planning/plan/stored_results.hpp"
 
 namespace nines::gui {
 

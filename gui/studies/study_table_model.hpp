@@ -5,7 +5,7 @@
 
 #include <QAbstractTableModel>
 
-#include "studies/plan/stored_results.hpp"
+#include "studies/planning/plan/stored_results.hpp"
 
 namespace nines::gui {
 

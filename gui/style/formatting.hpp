@@ -7,7 +7,7 @@
 #include <QString>
 
 #include "studies/report/format/quantities.hpp"
-#include "studies/run/compare.hpp"
+#include "studies/simulation/run/compare.hpp"
 
 namespace nines::gui {
 

@@ -4,7 +4,7 @@
 
 #include <QApplication>
 
-#include "studies/playback/playback.hpp"
+#include "studies/teaching/playback/playback.hpp"
 
 namespace nines::gui {
 namespace {

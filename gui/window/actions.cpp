@@ -12,7 +12,7 @@
 #include "gui/style/saved_file.hpp"
 #include "gui/work/export.hpp"
 #include "models/catalogue/catalogue.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 
 namespace nines::gui {
 

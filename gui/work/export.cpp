@@ -12,8 +12,8 @@
 #include "gui/charts/chart_view.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "gui/work/task.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "topologies/importing/import.hpp"
 #include "topologies/loading/load.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "gui/style/formatting.hpp"
 #include "studies/report/run/report.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/run/simulate.hpp"
 
 namespace nines::gui {
 namespace {

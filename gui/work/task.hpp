@@ -12,8 +12,8 @@
 #include <QObject>
 #include <QString>
 
-#include "studies/exact/exact.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "topologies/loading/lazily_compiled.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 

@@ -1,5 +1,6 @@
 // Pool policy: data is spread over many disks in placement groups, as in Ceph and HDFS. The layout
-// comes from the disks' hosts and domains, so topologies/features/pools.hpp derives and checks it.
+// comes from the disks' hosts and domains, so topologies/features/replication/pools.hpp derives and
+// checks it.
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/growth.hpp"
 #include "models/mechanisms/replication/backups.hpp"

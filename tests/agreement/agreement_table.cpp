@@ -11,10 +11,10 @@
 #include <fmt/format.h>
 
 #include "engine/solve/combine.hpp"
-#include "studies/estimate/estimates.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structural_analysis.hpp"

@@ -8,9 +8,9 @@
 
 #include "engine/solve/combine.hpp"
 #include "engine/solve/explore.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/models/generated/failover_generator.hpp"
 #include "tests/models/generated/graph_generator.hpp"
 #include "tests/models/generated/topology_generator.hpp"

@@ -8,10 +8,10 @@
 
 #include "engine/solve/explore.hpp"
 #include "engine/solve/steady_state.hpp"
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/estimates.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/bench/harness.hpp"
 #include "tests/bench/large_model.hpp"
 

@@ -7,10 +7,10 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/single_failures.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/single_failures.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/bench/harness.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "topologies/compiling/compile.hpp"

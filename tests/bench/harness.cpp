@@ -10,8 +10,8 @@
 
 #include <malloc.h>
 
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/period.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/loading/load.hpp"
 

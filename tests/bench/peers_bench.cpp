@@ -12,12 +12,12 @@
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/estimates.hpp"
-#include "studies/estimate/measures.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/estimate/measures.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/bench/baselines.hpp"
 #include "tests/bench/harness.hpp"
 #include "tests/bench/large_model.hpp"

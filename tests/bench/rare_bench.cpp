@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "tests/bench/harness.hpp"
-#include "tests/studies/rare_events/branches_only.hpp"
+#include "tests/studies/simulation/rare_events/branches_only.hpp"
 
 namespace nines::bench {
 namespace {

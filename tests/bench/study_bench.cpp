@@ -14,10 +14,10 @@
 
 #include <boost/math/distributions/normal.hpp>
 
-#include "studies/exact/exact.hpp"
-#include "studies/plan/plan.hpp"
-#include "studies/run/runner.hpp"
-#include "studies/study/study_estimates.hpp"
+#include "studies/planning/plan/plan.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/run/runner.hpp"
+#include "studies/sweeps/study_estimates.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/compiling/symmetry.hpp"
 

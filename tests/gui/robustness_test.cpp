@@ -10,8 +10,8 @@
 #include <QToolButton>
 
 #include "gui/style/formatting.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
 #include "topologies/document/document.hpp"

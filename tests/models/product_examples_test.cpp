@@ -4,7 +4,7 @@
 #include <regex>
 #include <string>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/support/files.hpp"
 #include "topologies/document/library.hpp"

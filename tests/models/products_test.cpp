@@ -1,9 +1,9 @@
 // Tests product-specific behaviour (MySQL, Ceph, NGINX, Patroni) against the products' manuals.
 #include <fmt/format.h>
 
-#include "studies/estimate/period.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/models/campaigns.hpp"
 
 namespace nines::test::products_test {

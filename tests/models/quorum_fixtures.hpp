@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/replica_fixtures.hpp"
 #include "topologies/compiling/symmetry.hpp"
 

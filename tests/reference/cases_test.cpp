@@ -2,7 +2,7 @@
 // each derivation. Every listed measure that nines reports is compared.
 #include <fmt/format.h>
 
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/bench/large_model.hpp"
 #include "tests/reference/case.hpp"
 #include "tests/reference/topologies.hpp"

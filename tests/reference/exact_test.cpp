@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/solve/interval_distributions.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/reference/case.hpp"
 #include "tests/reference/topologies.hpp"
 #include "topologies/compiling/symmetry.hpp"

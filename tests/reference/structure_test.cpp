@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/reference/case.hpp"
 #include "tests/reference/topologies.hpp"
 #include "topologies/structure/structural_analysis.hpp"

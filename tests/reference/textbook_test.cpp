@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/lists.hpp"
-#include "studies/lesson/step_result.hpp"
+#include "studies/teaching/lesson/step_result.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::test::textbook_test {

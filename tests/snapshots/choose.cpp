@@ -6,10 +6,10 @@
 #include <cstdlib>
 #include <map>
 
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/models/generated/topology_generator.hpp"
 #include "topologies/compiling/compile.hpp"
 

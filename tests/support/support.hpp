@@ -7,10 +7,10 @@
 
 #include <gtest/gtest.h>
 
-#include "studies/estimate/campaign.hpp"
-#include "studies/estimate/estimates.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/support/test_size.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/loading/load.hpp"

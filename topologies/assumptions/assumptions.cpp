@@ -11,7 +11,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/assumptions/finder.hpp"
 #include "topologies/language/reader.hpp"
-#include "topologies/reading/build_topology.hpp"
+#include "topologies/loading/build_topology.hpp"
 
 namespace nines {
 namespace {

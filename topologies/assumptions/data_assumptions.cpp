@@ -9,9 +9,9 @@
 #include "models/policies/failover_rules.hpp"
 #include "models/policies/quorum.hpp"
 #include "topologies/assumptions/finder.hpp"
-#include "topologies/features/group_facts.hpp"
-#include "topologies/features/pools.hpp"
-#include "topologies/features/storage.hpp"
+#include "topologies/features/replication/group_facts.hpp"
+#include "topologies/features/replication/pools.hpp"
+#include "topologies/features/replication/storage.hpp"
 #include "topologies/language/unit_spelling.hpp"
 
 namespace nines {

@@ -9,8 +9,8 @@
 #include "topologies/assumptions/finder.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/parts.hpp"
-#include "topologies/features/domains.hpp"
-#include "topologies/features/pools.hpp"
+#include "topologies/features/failures/domains.hpp"
+#include "topologies/features/replication/pools.hpp"
 #include "topologies/language/regex.hpp"
 #include "topologies/structure/structure_function.hpp"
 

@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/failures/scripted_faults.hpp"
-#include "topologies/features/experiments.hpp"
-#include "topologies/features/human_error.hpp"
+#include "topologies/features/failures/experiments.hpp"
+#include "topologies/features/failures/human_error.hpp"
 
 namespace nines {
 namespace {

@@ -12,7 +12,7 @@
 #include "models/declarations/calls.hpp"
 #include "models/declarations/title.hpp"
 #include "topologies/document/relations.hpp"
-#include "topologies/features/host_clusters.hpp"
+#include "topologies/features/hosting/host_clusters.hpp"
 #include "topologies/structure/wiring.hpp"
 
 namespace nines {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "topologies/features/data_loss.hpp"
+#include "topologies/features/replication/data_loss.hpp"
 
 namespace nines {
 namespace {

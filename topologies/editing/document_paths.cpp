@@ -12,7 +12,7 @@
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/standard_spellings.hpp"
-#include "topologies/reading/types.hpp"
+#include "topologies/loading/types.hpp"
 
 namespace nines {
 namespace {

@@ -10,9 +10,12 @@
 #include "models/measures/costs.hpp"
 #include "models/measures/objectives.hpp"
 #include "models/services/service.hpp"
-#include "topologies/features/period.hpp"
+#include "topologies/document/topology.hpp"
 
 namespace nines {
+
+/// Why the first year does not stand for the later ones.
+enum class YearlyChange : std::uint8_t { none, ageing, growth, late_event, depletion, long_repair };
 
 enum class DistributionForm : unsigned char {
   as_written,
@@ -52,7 +55,7 @@ struct System {
   bool has_maintenance_or_experiments = false;
   /// Longest period of any scheduled event. Infinity: a one-off event. 0: nothing is scheduled.
   double longest_schedule_period_s = 0.0;
-  double longest_cycle_s = 0.0;  ///< see period.hpp
+  double longest_cycle_s = 0.0;  ///< see objectives/period.hpp
   YearlyChange yearly_change = YearlyChange::none;
   /// Longest mean time from a fault to recovery (repair plus restart, a group's failover or
   /// restore, operator response). Infinity if some failure is never repaired.

@@ -56,6 +56,15 @@ std::optional<NumberedName> split_at_last_number(std::string_view name) {
                       name.substr(last + 1)};
 }
 
+std::string name_without_numbering(const std::string& name) {
+  const std::size_t dash = name.rfind('-');
+  const std::string prefix = dash != std::string::npos && name.size() - dash <= 5 && dash > 0
+                                 ? name.substr(0, dash)
+                                 : name;
+  const std::size_t last = prefix.find_last_not_of("0123456789-");
+  return last == std::string::npos ? name : prefix.substr(0, last + 1);
+}
+
 bool is_same_series(std::string_view a, std::string_view b) {
   const std::optional<NumberedName> x = split_at_last_number(a);
   const std::optional<NumberedName> y = split_at_last_number(b);

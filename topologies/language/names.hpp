@@ -26,6 +26,9 @@ struct NumberedName {
 };
 std::optional<NumberedName> split_at_last_number(std::string_view name);
 
+/// Returns a name without its numbering: "web" for "web-12", "rack" for "rack-a".
+std::string name_without_numbering(const std::string& name);
+
 /// Returns true if the names differ at most in their last number, as web-1 and web-12 do.
 bool is_same_series(std::string_view a, std::string_view b);
 

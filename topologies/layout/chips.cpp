@@ -8,7 +8,8 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/utf8.hpp"
-#include "topologies/features/fill.hpp"
+#include "topologies/features/replication/fill.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/rows.hpp"
 #include "topologies/layout/table_layout.hpp"
 

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/rows.hpp"
 
 namespace nines {

@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/rows.hpp"
 #include "topologies/layout/table_layout.hpp"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
 
 namespace nines {
 

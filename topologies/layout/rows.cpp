@@ -7,6 +7,7 @@
 #include <span>
 
 #include "engine/base/lists.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/chips.hpp"
 #include "topologies/layout/connections.hpp"
 
@@ -270,15 +271,6 @@ std::size_t outermost_group(const Topology& topology, std::size_t group) {
       return outermost_group(topology, outer);
   }
   return group;
-}
-
-std::string name_without_numbering(const std::string& name) {
-  const std::size_t dash = name.rfind('-');
-  const std::string prefix = dash != std::string::npos && name.size() - dash <= 5 && dash > 0
-                                 ? name.substr(0, dash)
-                                 : name;
-  const std::size_t last = prefix.find_last_not_of("0123456789-");
-  return last == std::string::npos ? name : prefix.substr(0, last + 1);
 }
 
 }  // namespace nines

@@ -37,7 +37,4 @@ std::vector<DiagramRowContents> assign_rows(const Topology& topology,
 /// Returns the top-level group that contains `group`. All shards map to their first shard.
 std::size_t outermost_group(const Topology& topology, std::size_t group);
 
-/// Returns a name without its numbering: "web" for "web-12", "rack" for "rack-a".
-std::string name_without_numbering(const std::string& name);
-
 }  // namespace nines

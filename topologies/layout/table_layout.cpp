@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/columns.hpp"
 #include "topologies/layout/edge_routing.hpp"
 #include "topologies/layout/relation_routing.hpp"

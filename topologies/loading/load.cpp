@@ -10,10 +10,10 @@
 #include "topologies/document/parts.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
+#include "topologies/loading/build_topology.hpp"
+#include "topologies/loading/resolve.hpp"
+#include "topologies/loading/short_forms.hpp"
 #include "topologies/loading/warnings.hpp"
-#include "topologies/reading/build_topology.hpp"
-#include "topologies/reading/resolve.hpp"
-#include "topologies/reading/short_forms.hpp"
 #include "topologies/structure/structure_function.hpp"
 
 namespace nines {

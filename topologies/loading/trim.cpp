@@ -9,8 +9,8 @@
 
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/schedule.hpp"
-#include "topologies/features/crews.hpp"
-#include "topologies/reading/build_topology.hpp"
+#include "topologies/features/operators/crews.hpp"
+#include "topologies/loading/build_topology.hpp"
 
 namespace nines {
 namespace {

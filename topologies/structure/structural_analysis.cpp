@@ -11,7 +11,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "models/mechanisms/hosting/hosting_keys.hpp"
-#include "topologies/features/pools.hpp"
+#include "topologies/features/replication/pools.hpp"
 #include "topologies/structure/bdd.hpp"
 #include "topologies/structure/component_probability.hpp"
 #include "topologies/structure/cut_sets.hpp"

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/rows.hpp"
+#include "studies/simulation/estimate/rows.hpp"
 
 namespace nines::report {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "studies/report/charts/chart.hpp"
 #include "studies/report/summary/breakdown.hpp"
-#include "studies/run/compare.hpp"
-#include "studies/run/run_result.hpp"
+#include "studies/simulation/run/compare.hpp"
+#include "studies/simulation/run/run_result.hpp"
 
 namespace nines::report {
 

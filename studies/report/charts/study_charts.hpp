@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "studies/report/charts/result_charts.hpp"
-#include "studies/study/study_estimates.hpp"
+#include "studies/sweeps/study_estimates.hpp"
 
 namespace nines::report {
 

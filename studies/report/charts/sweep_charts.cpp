@@ -6,8 +6,8 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/rows.hpp"
-#include "studies/study/study_estimates.hpp"
+#include "studies/simulation/estimate/rows.hpp"
+#include "studies/sweeps/study_estimates.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::report {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/plan/stored_results.hpp"
+#include "studies/planning/plan/stored_results.hpp"
 #include "studies/report/charts/chart.hpp"
 #include "studies/report/format/localiser.hpp"
 

@@ -1,7 +1,7 @@
 // Reads what a drawing shows of a run: who is primary, and what runs on which host.
 #pragma once
 
-#include "studies/playback/playback.hpp"
+#include "studies/teaching/playback/playback.hpp"
 #include "topologies/layout/replication.hpp"
 
 namespace nines::report {

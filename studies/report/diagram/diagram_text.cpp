@@ -6,7 +6,7 @@
 #include "models/compiled/pool_layout.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/findings.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines::report {
 namespace {

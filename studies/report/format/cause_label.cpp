@@ -6,7 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/text.hpp"
-#include "topologies/features/covered_events.hpp"
+#include "topologies/features/objectives/covered_events.hpp"
 
 namespace nines::report {
 namespace {

@@ -1,8 +1,8 @@
 // The fields that the JSON and CSV outputs of all commands share.
 #pragma once
 
-#include "studies/estimate/named_estimates.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
+#include "studies/simulation/version/version.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines::report {

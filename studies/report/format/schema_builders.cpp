@@ -4,8 +4,8 @@
 #include <map>
 #include <string_view>
 
-#include "studies/estimate/rate_basis.hpp"
 #include "studies/report/format/json_fields.hpp"
+#include "studies/simulation/estimate/rate_basis.hpp"
 
 namespace nines::report {
 namespace {

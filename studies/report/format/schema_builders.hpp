@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "studies/estimate/rows.hpp"
+#include "studies/simulation/estimate/rows.hpp"
 
 namespace nines::report {
 

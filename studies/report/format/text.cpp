@@ -14,7 +14,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/utf8.hpp"
 #include "models/declarations/units.hpp"
-#include "studies/estimate/estimates.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
 
 namespace nines::report {
 namespace {

@@ -1,8 +1,8 @@
 #include "studies/report/lesson/grade_table.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/rows.hpp"
 #include "studies/report/lesson/step_text.hpp"
+#include "studies/simulation/estimate/rows.hpp"
 
 namespace nines::report {
 namespace {

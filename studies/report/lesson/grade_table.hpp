@@ -1,7 +1,7 @@
 // The grades of a class as a table.
 #pragma once
 
-#include "studies/lesson/submissions.hpp"
+#include "studies/teaching/lesson/submissions.hpp"
 
 namespace nines::report {
 

@@ -8,8 +8,8 @@
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/lesson/files.hpp"
 #include "studies/report/lesson/step_text.hpp"
+#include "studies/teaching/lesson/files.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/language/reader.hpp"
 

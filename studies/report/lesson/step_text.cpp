@@ -5,9 +5,9 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/lesson/schema.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary_context.hpp"
+#include "studies/teaching/lesson/schema.hpp"
 
 namespace nines::report {
 namespace {

@@ -2,8 +2,8 @@
 // text, except the explanation. The GUI shows them, and sheets.hpp assembles them for printing.
 #pragma once
 
-#include "studies/lesson/grading.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/teaching/lesson/grading.hpp"
 
 namespace nines::report {
 

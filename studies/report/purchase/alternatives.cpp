@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {

@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 
 namespace nines::report::purchase {
 namespace {

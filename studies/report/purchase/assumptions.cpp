@@ -7,7 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "studies/report/purchase/sections.hpp"
-#include "topologies/features/load.hpp"
+#include "topologies/features/load/load.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report::purchase {

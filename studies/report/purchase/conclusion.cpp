@@ -4,8 +4,8 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/load/scaling_keys.hpp"
-#include "studies/plan/plan_design.hpp"
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/plan/plan_design.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/order_list.hpp"

@@ -5,13 +5,13 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/sizing.hpp"
 

@@ -2,7 +2,7 @@
 // terminal, the report and the GUI show the same lines.
 #pragma once
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/summary/summary.hpp"
 

@@ -1,9 +1,9 @@
 // The part of the purchase report's first page that shows the bad day.
 #include "engine/base/lists.hpp"
-#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
 
 namespace nines::report::purchase {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/format/localiser.hpp"
 
 namespace nines::report::purchase {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/base/json.hpp"
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/summary/summary.hpp"
 
 namespace nines::report {

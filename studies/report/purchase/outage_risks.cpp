@@ -4,7 +4,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/findings.hpp"
 

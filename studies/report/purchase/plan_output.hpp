@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/format/text.hpp"
 
 namespace nines::report {

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
-#include "studies/purchase/lifetime_costs.hpp"
+#include "studies/planning/purchase/lifetime_costs.hpp"
 #include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/study/study_output.hpp"

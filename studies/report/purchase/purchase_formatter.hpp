@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/format/text.hpp"

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "studies/purchase/purchase.hpp"
+#include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/format/localiser.hpp"
 
 namespace nines::report {

@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/purchase/lifetime_costs.hpp"
+#include "studies/planning/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/summary_context.hpp"
 

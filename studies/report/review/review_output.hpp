@@ -3,9 +3,9 @@
 
 #include <string>
 
+#include "studies/planning/review/review.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/text.hpp"
-#include "studies/review/review.hpp"
 
 namespace nines::report {
 

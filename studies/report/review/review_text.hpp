@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "studies/planning/review/review.hpp"
 #include "studies/report/format/localiser.hpp"
-#include "studies/review/review.hpp"
 
 namespace nines::report {
 

@@ -3,7 +3,7 @@
 
 #include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/run/backtest.hpp"
+#include "studies/simulation/run/backtest.hpp"
 
 namespace nines::report {
 

@@ -8,14 +8,14 @@
 #include "studies/report/summary/assumed.hpp"
 
 #include "engine/base/json.hpp"
-#include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/measures.hpp"
-#include "studies/estimate/named_estimates.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_output.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+#include "studies/simulation/estimate/measures.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
 
 namespace nines::report {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <set>
 
-#include "studies/estimate/measures.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/backtest_output.hpp"
@@ -12,6 +11,7 @@
 #include "studies/report/summary/incident_output.hpp"
 #include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/measures.hpp"
 
 namespace nines::report {
 namespace {

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/data_loss.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
 #include "studies/report/purchase/sections.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::report {

@@ -7,7 +7,7 @@
 
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/run/run_result.hpp"
+#include "studies/simulation/run/run_result.hpp"
 
 namespace nines::report {
 

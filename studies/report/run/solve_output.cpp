@@ -7,14 +7,14 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
-#include "studies/estimate/measures.hpp"
-#include "studies/estimate/objectives.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/measures.hpp"
+#include "studies/simulation/estimate/objectives.hpp"
 
 namespace nines::report {
 namespace {

@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "studies/assessment/assessment.hpp"
-#include "studies/exact/exact.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/simulation/assessment/assessment.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines::report {

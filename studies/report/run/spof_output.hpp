@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "studies/estimate/single_failures.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/simulation/estimate/single_failures.hpp"
 #include "topologies/assumptions/assumptions.hpp"
 #include "topologies/loading/lazily_compiled.hpp"
 #include "topologies/structure/structural_analysis.hpp"

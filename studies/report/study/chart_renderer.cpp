@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/subprocess.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 
 namespace nines::report {
 

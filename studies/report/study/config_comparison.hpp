@@ -8,7 +8,7 @@
 
 #include "engine/base/json.hpp"
 #include "studies/report/format/text.hpp"
-#include "studies/run/compare.hpp"
+#include "studies/simulation/run/compare.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/importing/config_changes.hpp"
 #include "topologies/importing/data_findings.hpp"

@@ -10,7 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/study/study_output.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 
 namespace nines::report {
 namespace {

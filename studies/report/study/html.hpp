@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "studies/report/study/chart_renderer.hpp"
-#include "studies/study/study_estimates.hpp"
+#include "studies/sweeps/study_estimates.hpp"
 
 namespace nines::report {
 

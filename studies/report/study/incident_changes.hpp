@@ -3,7 +3,7 @@
 
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/text.hpp"
-#include "studies/run/compare.hpp"
+#include "studies/simulation/run/compare.hpp"
 
 namespace nines::report {
 

@@ -11,7 +11,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/verdict_output.hpp"
-#include "studies/version/version.hpp"
+#include "studies/simulation/version/version.hpp"
 
 namespace nines::report {
 namespace {

@@ -10,9 +10,6 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
-#include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/measures.hpp"
-#include "studies/estimate/named_estimates.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/quantities.hpp"
@@ -20,6 +17,9 @@
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+#include "studies/simulation/estimate/measures.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
 
 namespace nines::report {
 namespace {

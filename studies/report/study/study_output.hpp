@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "studies/estimate/rows.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/study/config_comparison.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/study/study_estimates.hpp"
+#include "studies/simulation/estimate/rows.hpp"
+#include "studies/sweeps/study_estimates.hpp"
 
 namespace nines::report {
 

@@ -8,7 +8,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/verdict_output.hpp"
-#include "topologies/features/covered_events.hpp"
+#include "topologies/features/objectives/covered_events.hpp"
 
 namespace nines::report {
 namespace {

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/json.hpp"
-#include "studies/assessment/assessment.hpp"
 #include "studies/report/summary/summary.hpp"
+#include "studies/simulation/assessment/assessment.hpp"
 
 namespace nines::report {
 

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/summary_context.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {

@@ -5,8 +5,8 @@
 
 #include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/run/compare.hpp"
-#include "topologies/features/fill.hpp"
+#include "studies/simulation/run/compare.hpp"
+#include "topologies/features/replication/fill.hpp"
 
 namespace nines::report {
 

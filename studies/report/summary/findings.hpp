@@ -1,8 +1,8 @@
 // Phrases on transient outages, data loss and replica placement that several outputs share.
 #pragma once
 
-#include "studies/estimate/data_loss.hpp"
 #include "studies/report/summary/summary.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
 
 namespace nines::report {
 

@@ -1,12 +1,12 @@
 #include "studies/report/summary/incident_output.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/objectives.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
+#include "studies/simulation/estimate/objectives.hpp"
 
 namespace nines::report {
 namespace {

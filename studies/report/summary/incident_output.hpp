@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/base/json.hpp"
-#include "studies/assessment/assessment.hpp"
-#include "studies/estimate/estimates.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/simulation/assessment/assessment.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
 
 namespace nines::report {
 

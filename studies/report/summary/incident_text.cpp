@@ -4,13 +4,13 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/objectives.hpp"
-#include "studies/incidents/changes.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/similar_components.hpp"
-#include "topologies/features/covered_events.hpp"
+#include "studies/simulation/estimate/objectives.hpp"
+#include "studies/simulation/incidents/changes.hpp"
+#include "topologies/features/objectives/covered_events.hpp"
 
 namespace nines::report {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "studies/estimate/estimates.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
 
 namespace nines::report {
 

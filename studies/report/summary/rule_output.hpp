@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/base/json.hpp"
-#include "studies/assessment/rules.hpp"
 #include "studies/report/summary/summary.hpp"
+#include "studies/simulation/assessment/rules.hpp"
 
 namespace nines::report {
 

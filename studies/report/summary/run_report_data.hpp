@@ -3,11 +3,11 @@
 
 #include <cmath>
 
-#include "studies/assessment/assessment.hpp"
-#include "studies/estimate/objectives.hpp"
-#include "studies/exact/exact.hpp"
 #include "studies/report/format/text.hpp"
-#include "studies/uncertainty/uncertainty.hpp"
+#include "studies/simulation/assessment/assessment.hpp"
+#include "studies/simulation/estimate/objectives.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/uncertainty/uncertainty.hpp"
 
 namespace nines::report {
 

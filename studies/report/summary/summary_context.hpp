@@ -1,9 +1,9 @@
 // The internal declarations that the source files of the run summary share.
 #pragma once
 
-#include "studies/estimate/estimates.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
 
 namespace nines::report {
 

@@ -4,13 +4,13 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
 
 namespace nines::report {
 namespace {

@@ -3,11 +3,11 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/permanent_loss.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "studies/report/summary/verdict_output.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
 
 namespace nines::report {
 namespace {

@@ -1,6 +1,6 @@
 // The summary lines on a run of several years that differ.
 #include "studies/report/summary/summary_context.hpp"
-#include "topologies/features/period.hpp"
+#include "topologies/features/objectives/period.hpp"
 
 namespace nines::report {
 

@@ -2,10 +2,10 @@
 #include <QMessageBox>
 #include <QTimer>
 
-#include "studies/exact/exact.hpp"
 #include "studies/report/purchase/order_list.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/gui/plan/user_input.hpp"
-#include "topologies/features/costs.hpp"
+#include "topologies/features/objectives/costs.hpp"
 
 namespace nines::gui::test::typed_input_test {
 namespace {

@@ -1,5 +1,5 @@
 // Tests that the Plan form's options produce the designs that they promise.
-#include "studies/search/design_options.hpp"
+#include "studies/planning/search/design_options.hpp"
 #include "tests/gui/plan/user_input.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 

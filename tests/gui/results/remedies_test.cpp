@@ -7,8 +7,8 @@
 #include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"
 #include "tests/gui/run_settings.hpp"

@@ -11,7 +11,7 @@
 
 #include "gui/review/import_form.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/review/review.hpp"
+#include "studies/planning/review/review.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"

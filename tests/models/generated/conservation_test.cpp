@@ -4,11 +4,11 @@
 #include <numeric>
 #include <regex>
 
-#include "studies/estimate/permanent_loss.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
-#include "studies/run/runner.hpp"
-#include "studies/study/study_scheduler.hpp"
+#include "studies/simulation/estimate/permanent_loss.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
+#include "studies/simulation/run/runner.hpp"
+#include "studies/sweeps/study_scheduler.hpp"
 #include "tests/engine/run/reference_simulator.hpp"
 #include "tests/models/generated/properties.hpp"
 #include "topologies/document/write.hpp"

@@ -5,10 +5,10 @@
 #include <string>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/estimate/named_estimates.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/models/generated/topology_generator.hpp"
 #include "tests/support/support.hpp"
 

@@ -4,7 +4,7 @@
 #include "models/measures/summary_bytes.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "models/mechanisms/operators/queueing_crew.hpp"
-#include "studies/estimate/named_estimates.hpp"
+#include "studies/simulation/estimate/named_estimates.hpp"
 #include "tests/models/generated/properties.hpp"
 #include "tests/support/support.hpp"
 #include "topologies/document/write.hpp"

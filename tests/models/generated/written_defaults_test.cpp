@@ -9,7 +9,7 @@
 #include "topologies/document/write.hpp"
 #include "topologies/editing/document_paths.hpp"
 #include "topologies/language/reader.hpp"
-#include "topologies/reading/build_topology.hpp"
+#include "topologies/loading/build_topology.hpp"
 
 namespace nines::test::written_defaults_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "models/measures/summary_bytes.hpp"
-#include "studies/estimate/campaign.hpp"
+#include "studies/simulation/estimate/campaign.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::equal_services_test {

@@ -2,9 +2,9 @@
 #include <cmath>
 #include <random>
 
-#include "studies/estimate/period.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::service_hours_test {

@@ -2,8 +2,8 @@
 #include <cmath>
 #include <map>
 
-#include "studies/estimate/objectives.hpp"
-#include "studies/estimate/period.hpp"
+#include "studies/simulation/estimate/objectives.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::slo_windows_test {

@@ -1,7 +1,7 @@
 // Tests time-averaged measures of the system state, in simulation and in the exact solution.
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 
 namespace nines::test::state_measures_test {

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/run/simulator.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/replica_fixtures.hpp"
 #include "tests/support/enumeration.hpp"
 #include "tests/support/kolmogorov.hpp"

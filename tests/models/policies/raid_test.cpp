@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/structure/structural_analysis.hpp"

@@ -1,5 +1,5 @@
 // Tests replicas: stale reads, unknown commits, cascading, `min_replicas` and promotion.
-#include "studies/estimate/estimates.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 

@@ -1,7 +1,7 @@
 // Tests sharded groups, in which each shard holds a part of the keys.
 #include <cmath>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/replica_fixtures.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/support/files.hpp"
 #include "topologies/compiling/symmetry.hpp"

@@ -2,10 +2,10 @@
 #include <cmath>
 #include <iostream>
 
-#include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/period.hpp"
 #include "studies/report/summary/assumed.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/models/generated/topology_generator.hpp"
 #include "tests/support/program_json.hpp"
 #include "tests/support/support.hpp"

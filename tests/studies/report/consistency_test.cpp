@@ -9,18 +9,18 @@
 
 #include "models/measures/failed_share.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
-#include "studies/estimate/failure_trial.hpp"
-#include "studies/estimate/period.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/failure_trial.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/models/generated/failover_generator.hpp"
 #include "tests/studies/recorded_topologies.hpp"
 #include "tests/support/program.hpp"
 #include "topologies/document/write.hpp"
-#include "topologies/features/load.hpp"
+#include "topologies/features/load/load.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::test {

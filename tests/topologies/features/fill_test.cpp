@@ -1,5 +1,5 @@
 // Tests usable sizes against the products' rules, and how full hosts and storage are.
-#include "topologies/features/fill.hpp"
+#include "topologies/features/replication/fill.hpp"
 
 #include <string>
 

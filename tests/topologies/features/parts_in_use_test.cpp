@@ -1,6 +1,6 @@
 // Tests the warnings about parts that cannot affect a service and about replicas on one host, and
 // the assumption that a single point of failure never fails.
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
 
 #include <random>
 

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "topologies/features/host_clusters.hpp"
+#include "topologies/features/hosting/host_clusters.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

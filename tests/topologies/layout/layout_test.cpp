@@ -6,7 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/support/paths.hpp"
-#include "topologies/features/pools.hpp"
+#include "topologies/features/replication/pools.hpp"
 #include "topologies/layout/table_layout.hpp"
 #include "topologies/loading/load.hpp"
 

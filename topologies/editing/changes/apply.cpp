@@ -17,7 +17,7 @@
 #include "topologies/editing/text/redundancy.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
 #include "topologies/editing/what_if.hpp"
-#include "topologies/features/domains.hpp"
+#include "topologies/features/failures/domains.hpp"
 
 namespace nines {
 namespace {

@@ -10,7 +10,7 @@
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/element_entries.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines {

@@ -13,8 +13,8 @@
 #include "topologies/editing/changes/sizing.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/element_entries.hpp"
-#include "topologies/features/storage.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/features/replication/storage.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

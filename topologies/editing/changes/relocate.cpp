@@ -7,7 +7,7 @@
 #include "topologies/editing/changes/tiers.hpp"
 #include "topologies/editing/text/element_entries.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

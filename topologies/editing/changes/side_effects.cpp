@@ -9,7 +9,7 @@
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/tiers.hpp"
 #include "topologies/editing/text/alternatives.hpp"
-#include "topologies/features/pools.hpp"
+#include "topologies/features/replication/pools.hpp"
 
 namespace nines {
 namespace {

@@ -13,11 +13,11 @@
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/element_entries.hpp"
 #include "topologies/editing/text/long_form.hpp"
-#include "topologies/features/fill.hpp"
-#include "topologies/features/host_clusters.hpp"
-#include "topologies/features/pools.hpp"
-#include "topologies/features/stored_data.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/features/hosting/host_clusters.hpp"
+#include "topologies/features/replication/fill.hpp"
+#include "topologies/features/replication/pools.hpp"
+#include "topologies/features/replication/stored_data.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

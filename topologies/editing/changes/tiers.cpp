@@ -9,8 +9,8 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/document/parts.hpp"
-#include "topologies/features/pools.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/features/replication/pools.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

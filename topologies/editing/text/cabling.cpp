@@ -7,7 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
 #include "topologies/layout/connections.hpp"
 #include "topologies/layout/rows.hpp"
 

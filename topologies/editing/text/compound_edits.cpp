@@ -13,7 +13,8 @@
 #include "topologies/editing/text/clipboard.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/connections.hpp"
 #include "topologies/layout/rows.hpp"
 

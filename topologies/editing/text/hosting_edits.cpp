@@ -7,8 +7,8 @@
 #include "topologies/document/parts.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/default_settings.hpp"
-#include "topologies/features/storage.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/features/replication/storage.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "topologies/editing/text/splice.hpp"
-#include "topologies/reading/short_forms.hpp"
+#include "topologies/loading/short_forms.hpp"
 
 namespace nines {
 

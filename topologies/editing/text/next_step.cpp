@@ -10,7 +10,7 @@
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/hosting_edits.hpp"
 #include "topologies/editing/text/redundancy.hpp"
-#include "topologies/layout/rows.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

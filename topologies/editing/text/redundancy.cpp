@@ -11,8 +11,8 @@
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
 #include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/regex.hpp"
-#include "topologies/layout/rows.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 

@@ -8,9 +8,9 @@
 #include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/hosting_edits.hpp"
-#include "topologies/features/parts_in_use.hpp"
+#include "topologies/features/services/parts_in_use.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/connections.hpp"
-#include "topologies/layout/rows.hpp"
 
 namespace nines {
 namespace {

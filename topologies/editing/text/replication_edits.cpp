@@ -9,8 +9,8 @@
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/layout/connections.hpp"
-#include "topologies/layout/rows.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

@@ -1,5 +1,5 @@
 // The replicated data stores that the importers know. To add a product, add a row to the table in
-// data_stores.cpp, and its hand-written twin to tests/studies/review/data_stores.yaml.
+// data_stores.cpp, and its hand-written twin to tests/studies/planning/review/data_stores.yaml.
 #pragma once
 
 #include <span>

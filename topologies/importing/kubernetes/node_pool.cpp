@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "topologies/features/host_clusters.hpp"
+#include "topologies/features/hosting/host_clusters.hpp"
 #include "topologies/importing/kubernetes/pod_timings.hpp"
 
 namespace nines::kubernetes {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "topologies/features/host_clusters.hpp"
+#include "topologies/features/hosting/host_clusters.hpp"
 #include "topologies/importing/common/draft.hpp"
 
 namespace nines::kubernetes {

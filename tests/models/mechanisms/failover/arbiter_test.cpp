@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/replica_fixtures.hpp"
 
 namespace nines::test::arbiter_test {

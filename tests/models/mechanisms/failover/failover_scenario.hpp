@@ -6,7 +6,7 @@
 #include <string>
 
 #include "engine/run/simulator.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/playback/tracer.hpp"
+#include "studies/teaching/playback/tracer.hpp"
 #include "tests/models/mechanisms/failover/failover_scenario.hpp"
 
 namespace nines::test::failover_waits_test {

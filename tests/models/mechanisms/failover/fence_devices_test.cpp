@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/single_failures.hpp"
+#include "studies/simulation/estimate/single_failures.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/mechanisms/failover/failover_scenario.hpp"
 

@@ -1,7 +1,7 @@
 // Tests chaos experiments, disaster recovery plans, backups, and models of published outages.
 #include <cmath>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 
 namespace nines::test::experiment_test {

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 
 #include "engine/solve/explore.hpp"
-#include "studies/estimate/period.hpp"
-#include "studies/estimate/single_failures.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/estimate/single_failures.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/models/campaigns.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/loading/warnings.hpp"

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "studies/exact/exact.hpp"
-#include "studies/playback/tracer.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/teaching/playback/tracer.hpp"
 #include "tests/models/hosts_at.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/editing/what_if.hpp"

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 
 namespace nines::test::in_flight_test {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "models/mechanisms/maintenance/maintenance.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 #include "tests/models/usable.hpp"

@@ -1,7 +1,7 @@
 // Tests on-call response: how alerts reach the crew, and how a crew handles one task at a time.
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 
 namespace nines::test::on_call_test {

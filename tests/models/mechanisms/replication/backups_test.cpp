@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/data_loss.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 

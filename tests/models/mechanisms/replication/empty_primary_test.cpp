@@ -1,5 +1,5 @@
 // Tests a primary that loses its data and restarts empty before its failure is detected.
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/replica_fixtures.hpp"
 
 namespace nines::test::empty_primary_test {

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/estimates.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 #include "topologies/structure/structural_analysis.hpp"

@@ -1,5 +1,5 @@
 // Tests stale reads from members of a leaderless group that missed writes while down or cut off.
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 

@@ -9,9 +9,9 @@
 
 #include "engine/run/fluids.hpp"
 #include "engine/run/simulator.hpp"
-#include "studies/exact/exact.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/engine/run/reference_simulator.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/event_recorder.hpp"

@@ -6,7 +6,7 @@
 
 #include "engine/run/fluids.hpp"
 #include "engine/run/simulator.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/generated/replication_generator.hpp"
 #include "tests/support/support.hpp"
 

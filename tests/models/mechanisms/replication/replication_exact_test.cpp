@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "studies/exact/exact.hpp"
-#include "studies/rare_events/estimates/combine.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/rare_events/estimates/combine.hpp"
+#include "studies/simulation/run/run_campaign.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/support/test_size.hpp"
 #include "topologies/document/library.hpp"

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "studies/estimate/estimates.hpp"
-#include "studies/estimate/single_failures.hpp"
-#include "studies/exact/exact.hpp"
+#include "studies/simulation/estimate/estimates.hpp"
+#include "studies/simulation/estimate/single_failures.hpp"
+#include "studies/simulation/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
 #include "tests/models/replica_fixtures.hpp"
 

@@ -2,10 +2,10 @@
 #include <cmath>
 #include <regex>
 
-#include "studies/purchase/break_even.hpp"
+#include "studies/planning/purchase/break_even.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
-#include "studies/run/runner.hpp"
+#include "studies/simulation/run/runner.hpp"
 #include "tests/studies/report/purchase/report_text.hpp"
 
 namespace nines::purchase_test {

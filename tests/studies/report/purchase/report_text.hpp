@@ -4,7 +4,7 @@
 #include <string>
 
 #include "studies/report/purchase/purchase_html.hpp"
-#include "tests/studies/purchase/purchase_fixtures.hpp"
+#include "tests/studies/planning/purchase/purchase_fixtures.hpp"
 
 namespace nines::purchase_test {
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "tests/studies/report/purchase/report_text.hpp"
 
 namespace nines::purchase_test {

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "studies/estimate/period.hpp"
-#include "studies/run/simulate.hpp"
-#include "studies/uncertainty/uncertainty.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
+#include "studies/simulation/uncertainty/uncertainty.hpp"
 
 namespace nines::test::summary_test {
 namespace {

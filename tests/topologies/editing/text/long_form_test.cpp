@@ -7,7 +7,7 @@
 
 #include "topologies/document/write.hpp"
 #include "topologies/editing/what_if.hpp"
-#include "topologies/reading/short_forms.hpp"
+#include "topologies/loading/short_forms.hpp"
 
 namespace nines::test::long_form_test {
 namespace {

@@ -1,0 +1,48 @@
+// Searches the changes of a topology for the cheapest design that meets its objectives.
+//
+// Start here. The search is a heuristic, and only nominates finalists: `PlanScheduler` chooses
+// among them, as does the sensitivity analysis.
+//  - Starts: today's design; all tiers spread evenly over each set of domains, with today's sizes
+//    and with the smallest that survive the loss of a domain; and the smallest fix of each single
+//    point of failure.
+//  - Sizes: hosts and disks that follow from a demand start at the cheapest size that keeps the
+//    rules. After the other changes, dearer sizes are tried in order of price (size_ladder.hpp).
+//  - Descent: from the three best starts, the best change of one tier at a time.
+//  - Exchanges: all changes of nearly the best designs, until `kSearchPatience_s` brings no gain.
+//  - Finalists: today's design, up to six that may be the cheapest, and up to two on each side of
+//    the trade-off between spending and downtime.
+//
+// If the best design is not shown to meet the objectives and another one is, the search is repeated
+// with that requirement. If it has a single point of failure, a further search with half the budget
+// forbids them. If it misses an RTO or RPO on a rare event, another search forbids that. A design
+// gets 16 to 64 runs, then up to 2,500 years, then rare-event sampling, for as long as it may be
+// the best.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "studies/planning/search/design_options.hpp"
+#include "studies/simulation/run/runner.hpp"
+#include "studies/sweeps/definition/study.hpp"
+
+namespace nines {
+
+struct DesignSearchOptions {
+  std::optional<PurchaseStudyRequest> request = {};  ///< nullopt: try every change
+  std::uint64_t seed = 1;
+  bool samples_rare_events = true;
+  std::optional<double> horizon_s = {};  ///< nullopt: the planning horizon
+  Workers workers = {};
+  std::function<void(std::size_t simulated_designs)> progress = {};
+  /// Receives each design once it has had a first look, and whether it may meet the objectives.
+  std::function<void(const Topology& design, bool may_qualify)> on_candidate = {};
+};
+
+/// Returns a study of the finalists. `file` must be valid but for empty failure domains; see
+/// also `with_enough_room`. Throws `DesignOptionError`, and as the constructor of `PlanScheduler`
+/// does.
+LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options);
+
+}  // namespace nines

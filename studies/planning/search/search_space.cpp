@@ -1,0 +1,210 @@
+#include "studies/planning/search/search_space.hpp"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/text/replication_edits.hpp"
+
+namespace nines {
+namespace {
+
+/// Some changes pay only with another size of the tier: a synchronous pair needs a third member,
+/// and larger servers replace several smaller ones.
+std::vector<ChangeSteps> with_other_sizes(const ChangeGenerator& generator, const Topology& design,
+                                          const Tier& tier, const ChangeSteps& steps) {
+  std::vector<ChangeSteps> combined;
+  const std::size_t size = tier.members.size();
+  if (steps.front().kind == ChangeStep::Kind::set_type) {
+    for (const std::size_t other : {(size + 2) / 3, (size + 1) / 2, size - 1, size + 1, 2 * size}) {
+      if (other > 0) append(combined.emplace_back(steps), generator.resize(design, tier, other));
+    }
+  } else if (steps.front().value == "synchronous" && size == 2) {
+    for (const std::string& domain : generator.domains_for(design, tier)) {
+      combined.push_back({{ChangeStep::Kind::add, tier.members.back()->name, domain}});
+      append(combined.back(), steps);
+    }
+  }
+  return combined;
+}
+
+/// The `lag` of a stream is a fact about the way to its replica, which no purchase of servers
+/// changes. It holds for that replica, and for any other in its domain, unless the primary is
+/// there.
+bool keeps_lags_of_streams(const Topology& today, const TopologyGroup& stated,
+                           const Topology& design, const TopologyGroup& group) {
+  for (const ReplicaFeed& slow : replica_feeds(today, stated)) {
+    if (slow.lag_of_stream().empty()) continue;
+    const std::string site = home_domain(today, *slow.replica);
+    const bool is_remote =
+        site != home_domain(today, today.components[stated.component_members().front()]);
+    for (const ReplicaFeed& feed : replica_feeds(design, group)) {
+      const bool takes_that_way = feed.replica->name == slow.replica->name ||
+                                  (is_remote && home_domain(design, *feed.replica) == site);
+      if (takes_that_way && feed.lag_of_stream() != slow.lag_of_stream()) return false;
+    }
+  }
+  return true;
+}
+
+}  // namespace
+
+SearchSpace::SearchSpace(const LoadResult& file, std::optional<std::vector<DesignOption>> options,
+                         const std::atomic<bool>* interrupted)
+    : generator_(file), options_(std::move(options)), sizes_(generator_.today(), interrupted) {
+  for (const DesignOption& option : this->options())
+    check_design_option(generator_.today(), option);
+}
+
+bool SearchSpace::is_sized(const LoadResult& design, const std::string& component) const {
+  return std::ranges::any_of(sizes_.sizing().clusters, [&](const SizedCluster& cluster) {
+    return contains(part_names(design, cluster), component);
+  });
+}
+
+std::vector<SearchMove> SearchSpace::keeping_sizes(const SearchedDesign& design,
+                                                   std::vector<SearchMove> moves) const {
+  const std::vector<Tier> tiers = find_tiers(*design.loaded->topology);
+  const auto changes_size = [&](const ChangeStep& step) {
+    // A witness would be one more host.
+    const bool is_witness = step.kind == ChangeStep::Kind::add_witness;
+    return is_sized(*design.loaded,
+                    is_witness
+                        ? std::ranges::find(tiers, step.target, &Tier::name)->members.front()->name
+                        : step.target);
+  };
+  std::erase_if(
+      moves, [&](const SearchMove& move) { return std::ranges::any_of(move.steps, changes_size); });
+  return moves;
+}
+
+const DesignOption* SearchSpace::find_option(DesignOption::Kind kind,
+                                             const std::string& name) const {
+  if (!options_) return nullptr;
+  const auto found = std::ranges::find_if(
+      *options_, [&](const DesignOption& o) { return o.kind == kind && o.name == name; });
+  return found == options_->end() ? nullptr : &*found;
+}
+
+bool SearchSpace::may_resize(const Tier& tier) const {
+  const DesignOption* const size = find_option(DesignOption::Kind::group_size, tier.name);
+  if (size != nullptr && !size->values_text.empty()) return true;
+  return tier.is_resizable && (!options_ || tier.group == nullptr || size != nullptr);
+}
+
+/// Adds the lag and the price of a change of replication. Returns false if a change is ruled out.
+bool SearchSpace::adapt_to_options(ChangeSteps& steps) const {
+  const ChangeStep first = steps.front();
+  if (first.kind != ChangeStep::Kind::set_mode) return true;
+  const DesignOption* const option = find_option(DesignOption::Kind::replication, first.target);
+  if (option != nullptr) {
+    const bool is_synchronous = first.value != "asynchronous";
+    if (const auto [path, price] = extra_price_of(*option); !price.empty())
+      steps.push_back({ChangeStep::Kind::set_value, path, is_synchronous ? price : ""});
+    if (!is_synchronous && !option->values_text.empty()) {
+      steps.push_back({ChangeStep::Kind::set_value, option->key_path + ".replication.lag",
+                       yaml_scalar(option->values_text, true)});
+    }
+  }
+  return values_data_ && (!options_ || option != nullptr);
+}
+
+void SearchSpace::add_option_moves(const SearchedDesign& design,
+                                   std::vector<SearchMove>& moves) const {
+  for (const DesignOption& option : options()) {
+    SearchMove move{{{ChangeStep::Kind::give_up, option.key_path}}, "", design.option_values};
+    if (option.kind == DesignOption::Kind::optional_part &&
+        move.option_values.emplace(option.key_path, "without").second)
+      moves.push_back(move);
+    if (option.kind != DesignOption::Kind::input) continue;
+    const std::string own = input_of(*generator_.today().topology, option).text_as_written;
+    for (const std::string& value : split_option_values(option)) {
+      move.steps = {{ChangeStep::Kind::set_value, option.key_path, yaml_scalar(value, true)}};
+      if (const auto [path, price] = extra_price_of(option); !price.empty())
+        move.steps.push_back({ChangeStep::Kind::set_value, path, value == own ? "" : price});
+      move.option_values[option.key_path] = value;
+      if (value == own) move.option_values.erase(option.key_path);
+      moves.push_back(move);
+    }
+  }
+}
+
+std::vector<SearchMove> SearchSpace::small_moves(const SearchedDesign& design) const {
+  const Topology& topology = *design.loaded->topology;
+  std::vector<SearchMove> moves;
+  for (Tier tier : find_tiers(topology)) {
+    tier.is_resizable = may_resize(tier);
+    std::vector<ChangeSteps> changes = generator_.changes_of(topology, tier);
+    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, tier.name);
+    if (sizes != nullptr && !sizes->values_text.empty()) {
+      for (const std::string& size : split_option_values(*sizes))
+        changes.push_back(generator_.resize(topology, tier, std::stoul(size)));
+    }
+    for (ChangeSteps& steps : changes) {
+      if (steps.empty() || !adapt_to_options(steps)) continue;
+      // An array without a backup is restored too, so only the data would gain.
+      if (steps.front().kind == ChangeStep::Kind::add_backup && !values_data_ &&
+          tier.group->policy->is_disk_array)
+        continue;
+      moves.push_back({steps, tier.name, design.option_values});
+      if (!tier.is_resizable) continue;
+      for (ChangeSteps& both : with_other_sizes(generator_, topology, tier, steps))
+        moves.push_back({std::move(both), tier.name, design.option_values});
+    }
+  }
+  add_option_moves(design, moves);
+  return keeping_sizes(design, std::move(moves));
+}
+
+std::vector<SearchMove> SearchSpace::large_moves(const SearchedDesign& design) const {
+  constexpr std::size_t kMaxFixes = 12;
+  std::vector<SearchMove> moves;
+  for (const auto& [name, reason] : structural_spofs(*design.loaded->topology)) {
+    if (moves.size() < kMaxFixes)
+      moves.push_back({generator_.smallest_fix(*design.loaded, name), "", design.option_values});
+  }
+  // A copy of a domain is a site or rack that the file does not offer.
+  std::erase_if(moves, [](const SearchMove& move) {
+    return move.steps.empty() || move.steps.front().target.starts_with("domain:");
+  });
+  for (ChangeSteps& steps : generator_.layouts(*design.loaded->topology))
+    moves.push_back({std::move(steps), "", design.option_values});
+  return keeping_sizes(design, std::move(moves));
+}
+
+bool SearchSpace::allows(const SearchedDesign& design) const {
+  const std::vector<Tier> tiers = find_tiers(*design.loaded->topology);
+  const bool lacks_part = std::ranges::any_of(design.option_values,
+                                              [](const auto& o) { return o.second == "without"; });
+  const Topology& today = *generator_.today().topology;
+  return std::ranges::all_of(find_tiers(today), [&](const Tier& old) {
+    const auto tier = std::ranges::find(tiers, old.name, &Tier::name);
+    if (tier == tiers.end()) return true;
+    const bool has_own_size = is_sized(generator_.today(), old.members.front()->name);
+    if (!has_own_size && tier->members.size() < old.members.size() &&
+        !why_not_shrunk(today, old).empty())
+      return false;
+    if (old.group == nullptr) return true;
+    if (!keeps_lags_of_streams(today, *old.group, *design.loaded->topology, *tier->group))
+      return false;
+    if (!values_data_ && !lacks_part &&
+        tier->group->backup_keepers.size() < old.group->backup_keepers.size())
+      return false;
+    const std::size_t size = tier->members.size();
+    if (has_own_size || size == old.members.size() || (lacks_part && size < old.members.size()))
+      return true;
+    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, old.name);
+    return may_resize(old) && (sizes == nullptr || sizes->values_text.empty() ||
+                               contains(split_option_values(*sizes), std::to_string(size)));
+  });
+}
+
+std::string SearchSpace::fingerprint(const Topology& design, const SearchMove& move) const {
+  std::string text = generator_.fingerprint(design, move.steps);
+  for (const auto& [path, value] : move.option_values) text += fmt::format("\n{}={}", path, value);
+  return text;
+}
+
+}  // namespace nines

@@ -1,0 +1,82 @@
+#!/usr/bin/python3
+"""One driver serves every command: same_figures_test.py NINES
+
+`run`, a study of one design and `compare` give equal figures, and a command that is killed and
+resumed, or runs on MPI ranks, prints what it prints undisturbed. NINES_LONG=1: the whole library.
+"""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+NINES = os.path.abspath(sys.argv.pop(1))
+LIBRARY = pathlib.Path(__file__).parents[4] / "topologies/library"
+MPIRUN = ["mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "3"]
+COMMANDS = [["plan", "vm-cluster", "-o", "chosen.yaml", "--force"],
+            ["compare", "active-standby", "checkout"],
+            ["review", "active-standby"]]
+
+
+class OneDriver(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def output(self, *arguments, launcher=()):
+        done = subprocess.run([*launcher, NINES, *arguments], cwd=self.folder, text=True,
+                              capture_output=True)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def test_run_study_and_compare_give_equal_figures(self):
+        names = sorted(path.stem for path in LIBRARY.glob("*.yaml"))
+        for name in names if os.environ.get("NINES_LONG") else ["checkout", "active-standby"]:
+            with self.subTest(name):
+                run = json.loads(self.output("run", name, "--json", "--seed=3"))
+                (self.folder / f"{name}.yaml").write_text(f"nines-study: 1\ntopology: {name}\n")
+                self.output("study", "run", f"{name}.yaml", "--seed=3", "--quiet")
+                study = json.loads(self.output("study", "export", f"{name}.db", "--json"))
+                compared = json.loads(self.output("compare", name, name, "--json", "--seed=3"))
+                designs = study["designs"][:1]
+                self.assertEqual(designs[0]["runs"], run["runs"])
+                if run["runs"] >= 64:  # a comparison has at least one block
+                    designs.append(compared["designs"][0])
+                for design in designs:
+                    rows = {(row["subject"], row["measure"]): row for row in design["estimates"]}
+                    for service, figures in run["services"].items():
+                        for measure in "unavailability", "outages_per_year":
+                            for part in "value", "low", "high":
+                                expected = figures[measure][part]
+                                self.assertAlmostEqual(rows[service, measure][part], expected,
+                                                       delta=1e-9 * (expected or 0))
+
+    def test_a_killed_command_resumes_to_the_same_bytes(self):
+        for command in COMMANDS:
+            with self.subTest(command[0]):
+                expected = self.output(*command, "--json")
+                stored = [*command, "--json", f"--store={command[0]}.db"]
+                log = self.folder / f"{command[0]}.db-wal"
+                with subprocess.Popen([NINES, *stored], cwd=self.folder, stdout=subprocess.DEVNULL,
+                                      stderr=subprocess.DEVNULL) as process:
+                    while process.poll() is None and not (
+                            log.exists() and log.stat().st_size > 100_000):
+                        time.sleep(0.002)
+                    process.kill()
+                self.assertEqual(self.output(*stored), expected)
+                self.assertEqual(self.output(*stored), expected)
+
+    @unittest.skipUnless(shutil.which("mpirun"), "needs MPI")
+    def test_three_ranks_give_the_same_bytes(self):
+        for command in COMMANDS:
+            with self.subTest(command[0]):
+                self.assertEqual(self.output(*command, "--json", launcher=MPIRUN),
+                                 self.output(*command, "--json"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,265 @@
+#include "topologies/features/objectives/costs.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "models/mechanisms/failures/replacement.hpp"
+#include "models/specs/service_spec.hpp"
+#include "topologies/document/document.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kMinPartLifetime_s = 86400.0;
+
+bool is_price_key(const std::string& key) {
+  static const std::set<std::string> prices{
+      "buy",           "run",          "repair", "repair_cost", "lost_write",
+      "downtime_cost", "request_cost", "spare",  "salvage",     "data_loss"};
+  return prices.count(key) != 0;
+}
+
+/// Checks `lifetime` and `salvage` in the `cost` of a component, crew or extra against its price.
+void check_depreciation_keys(const CostSpec& cost, const Field<double>& price,
+                             Diagnostics& diagnostics) {
+  if (!price.has_value_or_is_invalid()) {
+    for (const SpecKey& key : SpecKeys{cost.lifetime_s, cost.salvage})
+      diagnostics.add_ineffective_key_error(key, Message("'{}' is not set", price.key_name));
+  } else if (price && cost.salvage.value_or(0.0) > *price) {
+    diagnostics.add_error(cost.salvage.value_span,
+                          Message("'salvage' is {}; expected at most the purchase price, {}",
+                                  cost.salvage.text, price.text));
+  }
+  // Each replacement is an event, so a mistyped unit would make a run endless.
+  if (cost.lifetime_s && *cost.lifetime_s < kMinPartLifetime_s) {
+    diagnostics.add_error(cost.lifetime_s.value_span,
+                          Message("'lifetime' is {}; expected at least 1d", cost.lifetime_s.text));
+  }
+}
+
+void add_autoscaled_members(const System& system, CompiledCosts& costs) {
+  std::map<ComponentId, std::size_t> index_by_id;
+  for (std::size_t g = 0; g < system.groups.size(); ++g) {
+    const CompiledGroup& group = system.groups[g];
+    if (group.accrued_cost == kNone<FluidId>) continue;
+    if (index_by_id.empty()) {
+      for (std::size_t c = 0; c < system.components.size(); ++c)
+        index_by_id.emplace(system.components[c].id, c);
+    }
+    costs.scaled_member_running_costs.push_back({g, group.accrued_cost});
+    for (const CompiledGroup::BilledMember& member : group.billed_members) {
+      const std::size_t c = index_by_id.at(member.component);
+      costs.scaled_member_running_costs.back().component_indices.push_back(c);
+      if (member.is_bought == kNone<VariableId>) continue;
+      costs.amortised_purchase_costs.push_back(
+          {g, c, system.components[c].asset, member.is_bought, member.time_owned_s});
+    }
+  }
+}
+
+std::vector<std::size_t> needed_groups_that_can_lose_data(const System& system) {
+  std::set<std::size_t> groups;
+  for (const CompiledService& service : system.services) {
+    for (const std::size_t g : service.group_indices) {
+      const auto& measures = system.groups[g].replication_measures;
+      if (measures && measures->data_losses != kNone<MeasureId>) groups.insert(g);
+    }
+  }
+  return {groups.begin(), groups.end()};
+}
+
+/// Returns the failure modes whose future depends on the component's age.
+std::vector<FailureModeId> ageing_modes(const TopologyComponent& declared,
+                                        const CompiledComponent& compiled) {
+  std::set<std::string> names;
+  for (const FailureSpec& mode : declared.failure_modes()) {
+    if (!has_ageing(mode)) continue;
+    names.insert({mode.name.name, mode.name.name + " replaced"});
+  }
+  std::vector<FailureModeId> modes;
+  for (const CompiledFailureMode& mode : compiled.failure_modes) {
+    if (names.contains(mode.name)) modes.push_back(mode.id);
+  }
+  return modes;
+}
+
+}  // namespace
+
+void read_costs(Topology& topology) {
+  const Parameter& lifetime =
+      *find_parameter(*find_parameter(document_schema(), "costs")->nested_schema, "lifetime");
+  CostSettings& costs = topology.costs;
+  for (const ResolvedEntry& map : topology.resolved_document->section_entries("costs"))
+    costs.spec = read_spec<CostsSpec>(*map.settings);
+  costs.asset_lifetime_s = costs.spec.lifetime_s.value_or(
+      *parse_quantity(lifetime.default_text, lifetime.dimension).value);
+  costs.lost_write_cost = costs.spec.lost_write.value_or(0.0);
+  costs.data_loss_cost = costs.spec.data_loss.value_or(0.0);
+}
+
+void resolve_currency(Topology& topology, Diagnostics& diagnostics) {
+  std::string& first_currency = topology.costs.currency;
+  // Retries and disruptions have a `budget` too.
+  Field<double> budget;
+  for (const ResolvedEntry& map : topology.resolved_document->section_entries("objectives"))
+    budget = read_spec<ObjectivesSpec>(*map.settings).budget;
+  const auto is_purchase_budget = [&](const Setting& setting) {
+    return budget && !setting.is_default && setting.value_span.begin == budget.value_span.begin;
+  };
+  topology.resolved_document->for_each_setting([&](const std::string& key, const Setting& setting) {
+    if (!(is_price_key(key) || is_purchase_budget(setting)) ||
+        !std::holds_alternative<double>(setting.value))
+      return;
+    const std::size_t begin =
+        std::min(setting.source_text.find_first_not_of(' '), setting.source_text.size());
+    const std::size_t number_size =
+        number_prefix_length(std::string_view(setting.source_text).substr(begin));
+    const std::size_t currency_at = setting.source_text.find_first_not_of(' ', begin + number_size);
+    const std::string currency =
+        setting.source_text.substr(std::min(currency_at, setting.source_text.size()), 3);
+    if (first_currency.empty()) first_currency = currency;
+    if (first_currency == currency) return;
+    diagnostics.add_error(
+        setting.value_span,
+        Message(
+            "'{}' is in {}, but earlier prices are in {}; all prices must use the same currency",
+            key, currency, first_currency));
+  });
+}
+
+bool has_placeholder_prices(const Topology& topology) {
+  return std::ranges::any_of(topology.resolved_document->inputs,
+                             [](const NumericModelInput& input) {
+                               return input.is_placeholder() && is_price_key(input.parameter->key);
+                             });
+}
+
+bool is_placeholder_price(const Topology& topology, SourceSpan value) {
+  return std::ranges::any_of(topology.resolved_document->inputs,
+                             [&](const NumericModelInput& input) {
+                               return input.span.begin == value.begin && input.is_placeholder() &&
+                                      is_price_key(input.parameter->key);
+                             });
+}
+
+std::vector<FixedCost> fixed_costs(const Topology& topology) {
+  std::vector<FixedCost> costs;
+  const auto autoscaled = topology.autoscaled_components();
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const ComponentSpec& spec = *topology.components[c].spec;
+    if (!spec.cost || autoscaled.contains(c)) continue;
+    costs.push_back({.index = c,
+                     .asset = component_asset(spec),
+                     .running_cost_per_s = spec.cost->run_per_s.value_or(0.0)});
+  }
+  for (std::size_t c = 0; c < topology.crews.size(); ++c) {
+    const CrewSpec& crew = topology.crews[c].spec;
+    if (!crew.cost) continue;
+    costs.push_back({.kind = PricedItemKind::spare,
+                     .index = c,
+                     .quantity = static_cast<double>(crew.spares.value_or(0)),
+                     .asset = asset_from_cost(*crew.cost, crew.cost->spare)});
+    costs.push_back({.kind = PricedItemKind::crew,
+                     .index = c,
+                     .running_cost_per_s = crew.cost->run_per_s.value_or(0.0)});
+  }
+  const std::vector<CostSpec>& extras = topology.costs.spec.extras;
+  for (std::size_t e = 0; e < extras.size(); ++e) {
+    costs.push_back({.kind = PricedItemKind::extra,
+                     .index = e,
+                     .asset = asset_from_cost(extras[e], extras[e].buy),
+                     .running_cost_per_s = extras[e].run_per_s.value_or(0.0)});
+  }
+  return costs;
+}
+
+AssetCashFlow fixed_cash_flow(const Topology& topology, double until_s) {
+  AssetCashFlow sum;
+  for (const FixedCost& part : fixed_costs(topology)) {
+    const AssetCashFlow flow = cash_flow(part.asset, topology.costs.asset_lifetime_s, until_s);
+    sum.replacement_count += part.quantity * flow.replacement_count;
+    sum.purchases += part.quantity * flow.purchases;
+    sum.residual_value += part.quantity * flow.residual_value;
+  }
+  return sum;
+}
+
+void check_depreciation(const Topology& topology, Diagnostics& diagnostics) {
+  for (const TopologyComponent& component : topology.components) {
+    if (component.spec->cost)
+      check_depreciation_keys(*component.spec->cost, component.spec->cost->buy, diagnostics);
+  }
+  for (const TopologyCrew& crew : topology.crews) {
+    if (crew.spec.cost)
+      check_depreciation_keys(*crew.spec.cost, crew.spec.cost->spare, diagnostics);
+  }
+  for (const CostSpec& extra : topology.costs.spec.extras)
+    check_depreciation_keys(extra, extra.buy, diagnostics);
+}
+
+void compile_end_of_life_renewals(const Topology& topology, System& system, ModelBuilder& model) {
+  std::map<std::size_t, VariableId> is_bought_by_component;
+  for (const OnDemandPurchase& member : system.costs.amortised_purchase_costs)
+    is_bought_by_component[member.component_index] = member.is_bought;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const CompiledComponent& component = system.components[c];
+    // A run may be longer than the planning horizon, so every part with a lifetime is renewed.
+    if (!component.asset.may_be_bought() || !component.asset.lifetime_s) continue;
+    std::vector<FailureModeId> modes = ageing_modes(topology.components[c], component);
+    if (modes.empty()) continue;
+    const auto on_demand = is_bought_by_component.find(c);
+    compile_end_of_life_renewal(
+        component, std::move(modes),
+        on_demand == is_bought_by_component.end() ? kNone<VariableId> : on_demand->second, model);
+    system.has_scripted_faults_growth_or_one_offs = true;
+  }
+}
+
+CompiledCosts compile_costs(const Topology& topology, const System& system) {
+  CompiledCosts costs;
+  costs.currency = topology.costs.currency;
+  costs.planning_horizon_s = topology.costs.asset_lifetime_s;
+  costs.lost_write_cost = topology.costs.lost_write_cost;
+  costs.data_loss_cost = topology.costs.data_loss_cost;
+  if (costs.data_loss_cost > 0)
+    costs.groups_with_priced_data_loss = needed_groups_that_can_lose_data(system);
+  add_autoscaled_members(system, costs);
+  for (const FixedCost& part : fixed_costs(topology)) {
+    costs.capital_cost_per_s += part.quantity *
+                                cash_flow(part.asset, costs.planning_horizon_s).net_cost() /
+                                costs.planning_horizon_s;
+    costs.running_cost_per_s += part.running_cost_per_s;
+  }
+  for (const CompiledComponent& component : system.components) {
+    for (const CompiledFailureMode& mode : component.failure_modes) {
+      if (mode.repair_cost > 0) costs.repair_cost_by_mode.emplace_back(mode.id, mode.repair_cost);
+    }
+  }
+  std::size_t next_service = 0;
+  for (const CompiledService& service : system.services) {
+    // A child service, such as "shop/reads", costs nothing: its parent is already charged.
+    const ServiceSpec* const spec =
+        service.parent_service_index ? nullptr : &topology.services[next_service++].spec;
+    costs.downtime_cost_per_s.push_back(spec != nullptr ? spec->downtime_cost_per_s.value_or(0.0)
+                                                        : 0.0);
+    costs.failed_request_cost.push_back(spec != nullptr ? spec->request_cost.value_or(0.0) : 0.0);
+  }
+  return costs;
+}
+
+void set_downtime_cost_hours(const Topology& topology, System& system) {
+  std::size_t next_service = 0;
+  for (CompiledService& service : system.services) {
+    if (service.parent_service_index ||
+        !topology.services[next_service++].spec.downtime_cost_in.is(CostHours::service_hours))
+      continue;
+    service.downtime_cost_hours = topology.objectives.service_hours;
+  }
+}
+
+}  // namespace nines
