@@ -1,10 +1,10 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(nines VERSION 0.5.0 LANGUAGES CXX)
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 11)
-  message(FATAL_ERROR "GCC ${CMAKE_CXX_COMPILER_VERSION} is too old; nines is tested from GCC 12 on")
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "GCC ${CMAKE_CXX_COMPILER_VERSION} is too old; nines needs GCC 16")
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # the scan would turn the unity build off
@@ -42,13 +42,13 @@ target_compile_options(nines_flags INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wshadow $<$<BOOL:${NINES_WERROR}>:-Werror> -ffp-contract=off
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
   # Where files are compiled together, clang takes a local name for the shadow of another file's.
-  $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${CMAKE_UNITY_BUILD}>>:-Wno-shadow>
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # false alarms of g++ 12: GCC bug 105651
+  $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${CMAKE_UNITY_BUILD}>>:-Wno-shadow>)
 target_compile_definitions(nines_flags INTERFACE $<$<BOOL:${NINES_DCHECKS}>:NINES_DCHECKS>)
 target_include_directories(nines_flags INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 
 include(scripts/optimisation.cmake)
 include(scripts/dependencies.cmake)
+include(scripts/runtime.cmake)
 
 add_subdirectory(engine)
 add_subdirectory(models)

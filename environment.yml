@@ -2,9 +2,9 @@
 name: nines
 channels: [conda-forge, nodefaults]
 dependencies:
-  - gxx_linux-64
+  - gxx_linux-64>=16
   - sysroot_linux-64=2.28  # otherwise the programs could need a newer glibc than the system has
-  - cmake>=3.25
+  - cmake>=4.4
   - ninja
   - cli11
   - eigen

@@ -34,8 +34,8 @@ add_library(nines_engine STATIC
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)
   set_source_files_properties(random/simd_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
-  set_source_files_properties(random/simd_avx512.cpp PROPERTIES  # GCC bug 105593
-    COMPILE_OPTIONS "-mavx512f;-mavx512dq;$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
+  set_source_files_properties(random/simd_avx512.cpp PROPERTIES
+    COMPILE_OPTIONS "-mavx512f;-mavx512dq")
   set_source_files_properties(random/simd_kernels.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
 endif()
 target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boost Threads::Threads
@@ -43,13 +43,6 @@ target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boo
 # The event loop is one unit, so that its calls can be inlined.
 file(GLOB event_loop run/*.cpp contract/*.cpp random/arithmetic.cpp random/random.cpp)
 set_source_files_properties(${event_loop} PROPERTIES UNITY_GROUP event_loop)
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Release)
-  # With its defaults, Clang's event loop is up to 7 % slower than GCC's.
-  target_compile_options(nines_engine PRIVATE "SHELL:-mllvm -inline-threshold=1000")
-  if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")  # Intel's jump conditional code erratum
-    target_compile_options(nines_engine PRIVATE -mbranches-within-32B-boundaries)
-  endif()
-endif()
 nines_compile_in_units(nines_engine 600)
 nines_link_first(nines_engine)
 

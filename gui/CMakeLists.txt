@@ -48,6 +48,3 @@ install(FILES nines-gui.desktop DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/applica
   COMPONENT gui)
 install(FILES icons/nines.svg DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/icons/hicolor/scalable/apps
   COMPONENT gui)
-
-# With sanitizers g++ 12 takes pointers to members within std::function for uninitialised.
-target_compile_options(nines_gui PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)

@@ -12,8 +12,7 @@ add_library(nines_models STATIC ${sources} $<TARGET_OBJECTS:nines_policies>)
 target_link_libraries(nines_models PUBLIC nines_engine PRIVATE nines_hot)
 nines_compile_in_units(nines_models 400)
 nines_link_first(nines_models)
-# False alarms of g++ 12 when a small_vector is moved, and inside fmt's buffers (GCC bug 105329).
+# A false alarm when a small_vector is moved.
 foreach(name nines_models nines_policies)
-  target_compile_options(${name} PRIVATE
-    "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread;-Wno-stringop-overflow>")
+  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
 endforeach()

@@ -100,17 +100,6 @@ need() {
   quietly "installing" apt_get install -y --no-install-recommends "${missing[@]}"
 }
 
-# prefer_clang: has CMake take Clang, which builds nines much sooner than GCC, unless CXX names a
-# compiler. Some pairs of Clang and libstdc++ do not work together.
-prefer_clang() {
-  [ -z "${CXX:-}" ] || return 0
-  if clang++ -std=c++20 -fsyntax-only -x c++ - 2>/dev/null <<END; then export CXX=clang++; fi
-#include <chrono>
-#include <ranges>
-static_assert(__clang_major__ >= 14);
-END
-}
-
 # forget_stale_build: CMake keeps the folder and the compiler of its first run. So build/run starts
 # anew if the clone was moved, if CXX names another compiler, or if older scripts configured it.
 forget_stale_build() {
@@ -132,7 +121,6 @@ configure_shared() {
   else
     mkdir -p build/run
     errors=$(
-      prefer_clang
       printf '%s\n' "folder $PWD" "CXX ${CXX:-}" >build/run/configured_for
       cmake -B build/run -G Ninja -DCMAKE_BUILD_TYPE=Release -DNINES_GUI=OFF -DNINES_TESTS=OFF \
         -DNINES_BENCHMARKS=OFF "$@" 2>&1 >/dev/null

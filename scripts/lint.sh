@@ -31,7 +31,7 @@ elif released=$(git rev-parse --quiet --verify "$versioned^"); then
   mapfile -t cpp_files < <(git diff --name-only --diff-filter=d "$released" -- '*.cpp' '*.hpp' &&
     git ls-files --others --exclude-standard -- '*.cpp' '*.hpp')
 fi
-quietly "configuring" cmake -B build/lint -G Ninja -DCMAKE_CXX_COMPILER=clang++ \
+quietly "configuring" cmake -B build/lint -G Ninja -DCMAKE_CXX_COMPILER=clang++-22 \
   -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_UNIT_SCALE=5 -DNINES_FUZZ=ON \
   -DNINES_WERROR=ON
 scripts/lint_cpp.py build/lint "${cpp_files[@]}"

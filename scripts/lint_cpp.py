@@ -33,7 +33,8 @@ class Unit:
 
 def read_unit(source: Path, flags: list[str]) -> Unit:
     """Asks the preprocessor what `source` includes. If that fails, clang-tidy will say why."""
-    result = subprocess.run(["clang++", *flags, "-M", str(source)], capture_output=True, text=True)
+    result = subprocess.run(["clang++-22", *flags, "-M", str(source)],
+                            capture_output=True, text=True)
     paths = shlex.split(result.stdout.replace("\\\n", " "))[1:]
     return Unit(source, flags, [Path(path).resolve() for path in paths] or [source])
 
@@ -92,7 +93,7 @@ def portable_digest(path: Path) -> str:
 
 @cache
 def clang_tidy_version() -> str:
-    return subprocess.check_output(["clang-tidy", "--version"], text=True)
+    return subprocess.check_output(["clang-tidy-22", "--version"], text=True)
 
 
 def cache_entry(unit: Unit) -> Path:
@@ -105,8 +106,8 @@ def cache_entry(unit: Unit) -> Path:
 def check(unit: Unit) -> bool:
     """Runs clang-tidy, prints its findings, and returns whether there were none."""
     entry = cache_entry(unit)
-    command = ["clang-tidy", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", str(unit.source),
-               "--", *unit.flags]
+    command = ["clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}",
+               str(unit.source), "--", *unit.flags]
     result = subprocess.run(command, capture_output=True, text=True)
     if result.returncode == 0:
         entry.touch()

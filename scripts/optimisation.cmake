@@ -13,11 +13,7 @@ target_compile_options(nines_warm INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG:
 add_library(nines_cold INTERFACE)
 target_compile_options(nines_cold INTERFACE $<$<CONFIG:Debug>:-O0>)
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  target_compile_options(nines_warm INTERFACE
-    "SHELL:-mllvm -inline-threshold=45" "SHELL:-mllvm -inlinehint-threshold=45")
-  target_compile_options(nines_cold INTERFACE $<$<CONFIG:Release>:-O0>)
-else()
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(nines_warm INTERFACE
     -fno-inline-functions-called-once --param=max-inline-insns-single=10)
   target_compile_options(nines_cold INTERFACE $<$<CONFIG:Release>:-Og>)  # -O0 builds no faster

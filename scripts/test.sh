@@ -72,13 +72,12 @@ suite() {
   if grep -vE ' slurm ' "$log" | grep -E '\*\*\*(Skipped|Not Run)|No tests were found'; then
     failed=$((failed + 1))
   fi
-  local line
-  line=$(grep -E '[0-9]+% tests passed, [0-9]+ tests? failed out of [0-9]+' "$log" || true)
-  local bad all
-  bad=$(sed -E 's/.*passed, ([0-9]+) tests? failed out of ([0-9]+).*/\1/' <<<"$line")
-  all=$(sed -E 's/.*passed, ([0-9]+) tests? failed out of ([0-9]+).*/\2/' <<<"$line")
+  local all bad
+  all=$(sed -nE 's/^[0-9]+% tests passed.* out of ([0-9]+)$/\1/p' "$log")
+  bad=$(sed -nE 's/^[0-9]+% tests passed, ([0-9]+) tests? failed.*/\1/p' "$log")
   passed=$((passed + ${all:-0} - ${bad:-0}))
-  failed=$((failed + ${bad:-1}))
+  if [ -z "$all" ]; then bad=1; fi  # ctest did not finish
+  failed=$((failed + ${bad:-0}))
   rm -f "$log"
 }
 
@@ -146,8 +145,6 @@ release_tests() {
   scripts/release.sh portable
   shards=1 optimised -L 'release|package'
   one tests/manual/sobol_test.py build/run "$(find build/dist -name '*.whl' | sort -V | tail -n 1)"
-  CXX=g++ build gcc nines --preset release -DNINES_TESTS=OFF -DNINES_BENCHMARKS=OFF
-  one tests/snapshots/results.py build/gcc/studies/nines
 }
 
 long_part() {

@@ -92,6 +92,7 @@ if(pybind11_FOUND)
   set_target_properties(nines_python PROPERTIES OUTPUT_NAME _core UNITY_BUILD OFF
     LIBRARY_OUTPUT_DIRECTORY ${package})
   target_link_libraries(nines_python PRIVATE nines_report nines_cold)
+  target_link_options(nines_python PRIVATE ${NINES_MODULE_LINK_OPTIONS})
   add_dependencies(nines_python nines)
   file(GLOB python_files CONFIGURE_DEPENDS interfaces/python/nines/*.py
     interfaces/python/nines/*.pyi interfaces/python/nines/*.typed)

@@ -19,7 +19,7 @@ struct Simulation::Loaded {
 namespace {
 
 template <class LoadedType>
-std::shared_ptr<const LoadedType> compile_or_throw(nines::LoadResult loaded) {
+std::shared_ptr<const LoadedType> compile_or_throw(const nines::LoadResult& loaded) {
   std::string diagnostics = format_diagnostics(loaded.errors_or_warnings(), loaded.source);
   if (!loaded.topology) throw std::runtime_error(diagnostics);
   loaded.topology->system();  // compile now, so that errors are thrown on loading

@@ -173,10 +173,6 @@ nines_test(pool_tests OPTIMISED LABEL models TESTS models/policies/generated_poo
 nines_test(models_tests LABEL models TESTS models manual
   SOURCES manual/all_up.cpp manual/all_of.cpp
   LIBRARIES nines_studies nines_reference)
-# A false alarm of g++ 12 inside fmt's buffers (GCC bug 105329).
-foreach(name models_tests agreement_tests)
-  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
-endforeach()
 nines_test(editing_tests AT_ONCE LABEL gui TESTS topologies/editing/text topologies/layout
   LIBRARIES nines_editing)
 # Lets reworded_test.cpp replace the English text of every message.

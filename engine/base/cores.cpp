@@ -62,7 +62,7 @@ double cgroup_core_quota(const std::string& cgroups, const std::string& mount_po
     // Check each ancestor cgroup too: a container may list the host's path but mount only the root.
     for (std::string path = line.substr(second_colon + 1);; path.resize(path.rfind('/'))) {
       min_quota = std::min(min_quota, read_core_quota(hierarchy + path));
-      if (path.find('/') == std::string::npos) break;
+      if (!path.contains('/')) break;
     }
   }
   return min_quota;

@@ -116,8 +116,7 @@ std::string double_quoted(std::string_view text) {
 std::string shell_quote(std::string_view text) {
   const bool is_safe = !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           static_cast<unsigned char>(c) >= 0x80 ||
-           std::string_view("_-.,:/=%+@").find(c) != std::string_view::npos;
+           static_cast<unsigned char>(c) >= 0x80 || std::string_view("_-.,:/=%+@").contains(c);
   });
   if (is_safe) return std::string(text);
   std::string word = "'";

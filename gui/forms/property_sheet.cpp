@@ -582,7 +582,7 @@ void PropertySheet::write_value(const KeyPath& path, ValueType type, const QStri
     yaml_value = "{" + yaml_value + ": {}}";
   } else if (takes_list && (yaml_value.front() == '[' || yaml_value.front() == '{')) {
     // The user typed a YAML list or map: write it unchanged.
-  } else if (takes_list && yaml_value.find(',') != std::string::npos) {
+  } else if (takes_list && yaml_value.contains(',')) {
     std::vector<std::string> items;
     for (const QString& item : value.split(',', Qt::SkipEmptyParts)) {
       items.push_back(item.trimmed().toStdString());

@@ -241,7 +241,7 @@ void ShortPropertyForm::add_value_row(const KeyPath& path, const Settings* setti
   const std::string text = value_node != nullptr ? value_node->text
                            : is_explicit         ? settings->at(key).source_text
                                                  : "";
-  const bool is_formula = is_explicit && text.find('(') != std::string::npos &&
+  const bool is_formula = is_explicit && text.contains('(') &&
                           std::holds_alternative<DistributionPtr>(settings->at(key).value);
   const QString name = label.isEmpty() ? field_label(key) : label;
   QLineEdit* const field = make_line_edit(

@@ -38,9 +38,7 @@ StatusMark::Style mark_style_for(ComponentStatus status) {
 /// Returns true if the failed `domain` has lost power. An injected fault counts as its first mode.
 bool has_lost_power(const Playback& playback, std::size_t domain) {
   const CompiledComponent& compiled = playback.system().components[domain];
-  const auto is_power = [](const std::string& name) {
-    return name.find("power") != std::string::npos;
-  };
+  const auto is_power = [](const std::string& name) { return name.contains("power"); };
   return is_power(compiled.name) ||
          std::ranges::any_of(compiled.failure_modes, [&](const CompiledFailureMode& mode) {
            const bool is_injected = mode.name == kManualFaultMode;

@@ -18,7 +18,7 @@ bool is_study_or_store(const QString& path) {
   if (is_sqlite_file(to_utf8(path))) return true;
   std::string text = read_text_file(to_utf8(path), kMaxDocumentBytes).text;
   Diagnostics ignored;
-  return text.find("nines-study") != std::string::npos &&
+  return text.contains("nines-study") &&
          parse_yaml(SourceText("", std::move(text)), ignored).find("nines-study") != nullptr;
 }
 

@@ -104,7 +104,6 @@ void Actions::add_undo_actions() {
 
 std::function<void()> Actions::unless_read_only(void (CanvasView::*edit)()) {
   return [canvas = &design_.canvas, edit] {
-    // GCC 12 miscompiles `->*` on a captured object with -fsanitize=undefined.
     if (!canvas->is_read_only()) std::invoke(edit, canvas);
   };
 }

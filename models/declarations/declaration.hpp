@@ -101,10 +101,7 @@ struct Parameter {
 
   /// Returns `as_throughput` if `value` is written in that form, and otherwise this key.
   const Parameter& form_of(const std::string& value) const {
-    return as_throughput && value.find("/s") != std::string::npos &&
-                   value.find('=') == std::string::npos
-               ? *as_throughput
-               : *this;
+    return as_throughput && value.contains("/s") && !value.contains('=') ? *as_throughput : *this;
   }
   bool refers_to(NameKind kind) const;
   bool refers_only_to(NameKind kind) const;

@@ -94,7 +94,7 @@ class Field : public SpecKey {
     return *value_;
   }
   const T* operator->() const { return &**this; }
-  T value_or(T fallback) const { return has_value() ? *value_ : std::move(fallback); }
+  T value_or(const T& fallback) const { return has_value() ? *value_ : fallback; }
   std::optional<T> optional() const { return has_value() ? value_ : std::nullopt; }
   /// False if there is no valid value.
   bool is(const T& value) const { return has_value() && *value_ == value; }
@@ -154,17 +154,18 @@ class MapSpec {
   LocatedName name;  ///< set in an entry of a table
   SourceSpan span;
 
+  /// Reads keys of this same map that several kinds of map share.
+  template <class Spec>
+  Spec shared_keys() const {
+    return Spec{MapSpec(reader_, {}, span)};
+  }
+
  protected:
   // These initialise the fields. In a default-constructed spec, all fields are absent.
   FoundKey key(const char* key_name) const;
   /// For a map that is a choice: the name of its only key, and the value of that key.
   FoundKey chosen_name() const;
   FoundKey chosen_value() const;
-  /// Reads keys of this same map that several kinds of map share.
-  template <class Spec>
-  Spec shared_keys() const {
-    return Spec{MapSpec(reader_, {}, span)};
-  }
 
  private:
   KeyReader* reader_ = nullptr;  ///< valid only while the fields are initialised

@@ -126,8 +126,7 @@ class DateParser {
       const char c = text_[pos_];
       if (is_digit_at(pos_)) {
         if (!consume_number()) return false;
-      } else if (kSeparators.find(c) != std::string_view::npos ||
-                 (c == ':' && field_count_ > 1 && !has_time_of_day_)) {
+      } else if (kSeparators.contains(c) || (c == ':' && field_count_ > 1 && !has_time_of_day_)) {
         if (has_time_of_day_ && c == '-' && is_digit_at(pos_ + 1) && !consume_utc_offset(-1.0))
           return false;
         if (c != ' ' && text_.find_first_not_of(' ') == pos_) return false;

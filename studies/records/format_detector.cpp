@@ -32,7 +32,7 @@ DecimalMark CellFormatDetector::detect_decimal_mark(
   if (const auto mark = detector.detected_mark()) return *mark;
   const std::string_view ambiguous = detector.ambiguous_cell();
   // In a comma-separated file, read an ambiguous number such as 1.204 with a decimal point.
-  if (ambiguous.empty() || (separator_ == ',' && ambiguous.find(',') == std::string_view::npos)) {
+  if (ambiguous.empty() || (separator_ == ',' && !ambiguous.contains(','))) {
     return DecimalMark::point;
   }
   for (const ColumnCells* column : columns) {
@@ -103,8 +103,7 @@ double CellFormatDetector::detect_unit_s(const ColumnCells& column, TimeKind kin
   }
   if (kind == TimeKind::lifetime) report_minutes_or_months_ambiguity(column);
   const std::string name = fold_text(column.name);
-  if (name.find("mm:ss") != std::string::npos && name.find("h:mm") == std::string::npos)
-    return 60.0;
+  if (name.contains("mm:ss") && !name.contains("h:mm")) return 60.0;
   const ColumnHeaderTimeUnit header_unit =
       parse_header_unit(unit_row_text.empty() ? std::string_view(column.name) : unit_row_text);
   if (header_unit.unit_s) return *header_unit.unit_s;

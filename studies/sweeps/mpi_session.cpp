@@ -71,6 +71,7 @@ MpiSession::MpiSession() {
       started, size_));
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): the constructor has loaded the library
 MpiSession::~MpiSession() { mpi_api().finalize(); }
 
 void MpiSession::abort(int exit_code) const {

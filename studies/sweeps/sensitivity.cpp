@@ -36,7 +36,7 @@ double InputSensitivity::magnitude() const {
 InputSensitivityResults list_inputs_to_vary(const Topology& topology) {
   InputSensitivityResults analysis;
   for (NumericModelInput& input : topology.resolved_document->inputs_in_use()) {
-    const bool has_range = input.text_as_written.find("..") != std::string::npos;
+    const bool has_range = input.text_as_written.contains("..");
     analysis.effects.push_back({std::move(input), has_range});
   }
   return analysis;

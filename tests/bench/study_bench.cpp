@@ -243,7 +243,7 @@ void run_study(const LoadedStudy& loaded, unsigned thread_count, Store* result_s
   StudyScheduler scheduler(designs, result_store, {}, {},
                            [&](std::size_t, std::unique_ptr<DesignDriver> result) {
                              if (result_store == nullptr) {
-                               estimate_count += flatten_estimates(result->estimates()).size();
+                               estimate_count += flatten_estimates(result->assessment()).size();
                              }
                            });
   run_scheduler(scheduler, {thread_count});

@@ -100,7 +100,7 @@ builds() {
   shift
   mkdir -p "$work/$name"
   blocks cpp >"$work/$name/shop.cpp"
-  { echo 'cmake_minimum_required(VERSION 3.25)'; echo 'project(shop LANGUAGES CXX)'; cat; } \
+  { echo 'cmake_minimum_required(VERSION 4.4)'; echo 'project(shop LANGUAGES CXX)'; cat; } \
     >"$work/$name/CMakeLists.txt"
   { cmake -G Ninja -S "$work/$name" -B "$work/$name/build" "$@" &&
     cmake --build "$work/$name/build" --target shop; } >"$work/log" 2>&1 ||

@@ -9,7 +9,7 @@ namespace nines::test {
 
 /// Returns `long_value` if the environment variable NINES_LONG is set, otherwise `quick_value`.
 template <class Number>
-Number quick_or_long(Number quick_value, Number long_value) {
+Number quick_or_long(const Number& quick_value, const Number& long_value) {
   return std::getenv("NINES_LONG") != nullptr ? long_value : quick_value;
 }
 

@@ -18,8 +18,13 @@ class MemberClassifier {
       : topology_(topology), classes_(topology.components.size() + topology.groups.size()) {}
 
   std::vector<MemberClass> classify(int depth) {
+    std::vector<bool> is_disk_of_pool(topology_.components.size(), false);
+    for (const TopologyGroup& group : topology_.groups) {
+      if (!group.pool_layout) continue;
+      for (const std::size_t disk : group.component_members()) is_disk_of_pool[disk] = true;
+    }
     for (std::size_t c = 0; c < topology_.components.size(); ++c)
-      classes_[c].kind += hash_of(*topology_.components[c].source);
+      classes_[c].kind += hash_of(*topology_.components[c].source, is_disk_of_pool[c]);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) add_group(g);
     for_each_relation(topology_, [&](const Relation& r) { add_relation(r); });
     for (int round = 0; round < depth; ++round) {
@@ -35,13 +40,16 @@ class MemberClassifier {
   }
 
  private:
-  /// Leaves out the keys that are compared as relations, or that cannot cause an outage.
-  std::uint64_t hash_of(const Settings& settings) {
-    const auto [entry, is_new] = hash_by_settings_.try_emplace(&settings);
+  /// Leaves out the keys that are compared as relations, or that cannot cause an outage. The disks
+  /// of a pool are alike whether each names its own host or they take turns over a list.
+  std::uint64_t hash_of(const Settings& settings, bool is_disk_of_pool = false) {
+    const auto [entry, is_new] = hash_by_settings_.try_emplace({&settings, is_disk_of_pool});
     if (is_new) {
-      entry->second = stable_hash(canonical_text(
-          settings, {"between", "cost", "data_on", "depends_on", "depends_on_any", "domain",
-                     "fenced_by", "first_host", "members", "of", "to", "from", "witness"}));
+      std::vector<std::string> ignored{
+          "between",    "cost",    "data_on", "depends_on", "depends_on_any", "domain", "fenced_by",
+          "first_host", "members", "of",      "to",         "from",           "witness"};
+      if (is_disk_of_pool) ignored.emplace_back("hosts");
+      entry->second = stable_hash(canonical_text(settings, ignored));
     }
     return entry->second;
   }
@@ -89,7 +97,7 @@ class MemberClassifier {
   const Topology& topology_;
   std::vector<MemberClass> classes_;  ///< sums of hashes, so that no order matters
   std::vector<Relation> relations_;
-  std::map<const Settings*, std::uint64_t> hash_by_settings_;
+  std::map<std::pair<const Settings*, bool>, std::uint64_t> hash_by_settings_;
 };
 
 }  // namespace

@@ -58,9 +58,8 @@ class EqualPartFinder {
   void describe(std::size_t entry, const Settings& settings) {
     std::string& text = texts_[&settings];
     if (text.empty()) text = text_without_relations(settings);
-    const bool has_crew = std::ranges::any_of(topology_.crews, [&](const TopologyCrew& crew) {
-      return text.find(crew.name) != std::string::npos;
-    });
+    const bool has_crew = std::ranges::any_of(
+        topology_.crews, [&](const TopologyCrew& crew) { return text.contains(crew.name); });
     entries_[entry].hash = has_crew ? hash_mix(entry) : stable_hash(text);
   }
 

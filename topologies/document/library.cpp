@@ -91,7 +91,7 @@ LibraryEntry read_library_entry(const std::string& name) {
 
 std::string resolve_topology_path(const std::string& path_or_name) {
   std::error_code error;
-  const bool is_bare_name = path_or_name != "-" && path_or_name.find('/') == std::string::npos &&
+  const bool is_bare_name = path_or_name != "-" && !path_or_name.contains('/') &&
                             !path_or_name.ends_with(".yaml") && !path_or_name.ends_with(".json");
   if (!is_bare_name || std::filesystem::exists(path_or_name, error)) return path_or_name;
   std::string path = library_topology_path(path_or_name);

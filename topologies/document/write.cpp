@@ -21,9 +21,9 @@ std::string quote_if_needed(const std::string& text) {
                                   text.find_first_not_of("0123456789.", 1) == std::string::npos;
   const bool is_plain =
       !text.empty() && text.find_first_of("\n\t\"'#,[]{}&*!|>%@`\\") == std::string::npos &&
-      text.find(": ") == std::string::npos && text.back() != ':' && text.front() != ' ' &&
-      text.back() != ' ' && text.front() != '-' && text.front() != '?' && text.front() != ':' &&
-      text != "~" && text != "null" && text != "Null" && text != "NULL";
+      !text.contains(": ") && text.back() != ':' && text.front() != ' ' && text.back() != ' ' &&
+      text.front() != '-' && text.front() != '?' && text.front() != ':' && text != "~" &&
+      text != "null" && text != "Null" && text != "NULL";
   return is_plain || is_negative_number ? text : double_quoted(text);
 }
 
@@ -139,7 +139,7 @@ class YamlWriter {
     if (node.kind == YamlValue::Kind::sequence) return fmt::format("[{}]", fmt::join(parts, ", "));
     if (node.is_quoted) return quote_if_needed(node.text);
     const auto anchor = anchor_name_by_offset_.find(node.span.begin);
-    if (anchor == anchor_name_by_offset_.end() || node.text.find("..") == std::string::npos) {
+    if (anchor == anchor_name_by_offset_.end() || !node.text.contains("..")) {
       return quote_if_needed(inline_sample_files(node.text));
     }
     // Use a YAML anchor, so that an uncertainty range that components share stays one input.
@@ -152,7 +152,7 @@ class YamlWriter {
   std::string inline_sample_files(const std::string& text) const {
     static const std::regex file_regex = make_regex("empirical\\( *file=([^ )]*) *\\)");
     std::smatch match;
-    if (text.find("file=") == std::string::npos || !std::regex_search(text, match, file_regex)) {
+    if (!text.contains("file=") || !std::regex_search(text, match, file_regex)) {
       return text;
     }
     const FileReader read_cached = [&](const std::string& name,

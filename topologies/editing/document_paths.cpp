@@ -129,7 +129,7 @@ class KeyPathMatcher {
                  first_segments);
     const std::vector<DocumentPath>& paths = matches_.paths;
     if (paths.empty() || paths.front().keys.front() == paths.back().keys.front() ||
-        path_.find('*') != std::string::npos)
+        path_.contains('*'))
       return std::move(matches_);
     const std::string& first_section = paths.front().keys.front();
     const std::string& last_section = paths.back().keys.front();
@@ -292,7 +292,7 @@ class KeyPathMatcher {
   /// True if the path ends in `name`, and may thereby declare a new entry.
   bool may_add(const Cursor& cursor, const std::string& name) const {
     return new_name_policy_ == UndeclaredNamePolicy::allow &&
-           cursor.offset + name.size() == path_.size() && name.find('*') == std::string::npos;
+           cursor.offset + name.size() == path_.size() && !name.contains('*');
   }
 
   void follow_range_members_in_any_section() {
@@ -306,8 +306,7 @@ class KeyPathMatcher {
   /// Follows `name` if it is a range or a member of one, or continues a numbered series. Returns
   /// false if it is none of those, and otherwise records either its paths or an error.
   bool follow_range_members(const Cursor& cursor, const Parameter& table, const std::string& name) {
-    if (cursor.keys.size() != 1 || !allows_name_ranges(cursor.keys[0]) ||
-        name.find('*') != std::string::npos)
+    if (cursor.keys.size() != 1 || !allows_name_ranges(cursor.keys[0]) || name.contains('*'))
       return false;
     Message problem;
     const std::vector<std::string> names = expand_name_range(name, problem);
@@ -320,7 +319,7 @@ class KeyPathMatcher {
     const MapEntry* const series = find_entry_of_same_series(*cursor.node, names.front());
     if (selection.declared.empty() && series == nullptr) return false;
     if (!selection.undeclared.empty() && !may_add(cursor, name)) {
-      if (series == nullptr || series->key.text.find('[') == std::string::npos) return false;
+      if (series == nullptr || !series->key.text.contains('[')) return false;
       record_undeclared_member(cursor.offset, selection.undeclared.front(), series->key.text);
     } else if (cursor.offset + name.size() == path_.size()) {
       advance(cursor, name, name.size(), nullptr);
@@ -517,8 +516,8 @@ std::vector<DocumentChange> make_document_changes(const std::vector<DocumentPath
   std::size_t rotation = 0;
   for (const DocumentPath& path : paths) {
     changes.push_back({path.keys, value, {}});
-    const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
-                           path.keys[1].find('[') == std::string::npos;
+    const bool is_single =
+        path.keys.size() > 1 && path.keys[0] != "types" && !path.keys[1].contains('[');
     // Fence devices go by the number in the member's name, so their list needs no rotation.
     if (is_single && std::ranges::count(path.keys, "fenced_by") == 0)
       rotate_round_robin_domains(changes.back().value, rotation++, is_spread_list);

@@ -20,7 +20,7 @@ namespace {
 
 using MemberNames = std::set<std::string>;
 
-bool is_range(const std::string& key) { return key.find('[') != std::string::npos; }
+bool is_range(const std::string& key) { return key.contains('['); }
 
 MemberNames to_member_set(const std::vector<std::string>& names) {
   return {names.begin(), names.end()};
@@ -374,7 +374,7 @@ std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change,
 }
 
 std::string resized_range(const std::string& key, std::size_t count) {
-  if (key.find("..") == std::string::npos) return {};
+  if (!key.contains("..")) return {};
   YamlValue size;
   size.text = std::to_string(count);
   return resized_name(key, size);

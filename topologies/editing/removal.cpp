@@ -82,8 +82,7 @@ class CascadingEntryRemover {
     if (requested_removals_.size() == count_before) {
       errors.add_error(name.span, Message("nothing in the topology is named '{}'", name.name),
                        suggestion_for(name.name, all_names));
-    } else if (requested_removals_.size() > count_before + 1 &&
-               name.name.find('*') == std::string::npos) {
+    } else if (requested_removals_.size() > count_before + 1 && !name.name.contains('*')) {
       errors.add_error(
           name.span, Message("'{}' is ambiguous: several entries have that name", name.name),
           list_of_choices({requested_removals_[count_before], requested_removals_.back()}));
@@ -166,7 +165,7 @@ class CascadingEntryRemover {
     for_each_section([&](const Parameter& section, const YamlValue& node) {
       if (!can_refer_to(p, section.key)) return;
       const std::string pattern = section.key + "." + reference;
-      const bool is_pattern = reference.find('*') != std::string::npos;
+      const bool is_pattern = reference.contains('*');
       any_removed = any_removed || removed_names_.contains(pattern) ||
                     (is_pattern && std::ranges::any_of(removed_names_, [&](auto& name) {
                        return matches_glob(pattern, name);

@@ -209,7 +209,7 @@ class WhatIfEditor {
     const std::string& text = assignment.path.name;
     const std::vector<DocumentPath> paths =
         find_paths_to_set(current_load_result().root, assignment).paths;
-    const bool has_wildcard = text.find('*') != std::string::npos && !text.starts_with("types.");
+    const bool has_wildcard = text.contains('*') && !text.starts_with("types.");
     if (paths.empty() || (has_wildcard && !must_set_before_range_expansion(text, paths)))
       return false;
     const KeyPath& keys = paths.front().keys;
@@ -218,7 +218,7 @@ class WhatIfEditor {
     const bool is_key_of_range_member =
         keys.size() > 2 && allows_name_ranges(keys[0]) &&
         current_load_result().root.find(keys[0])->find(keys[1]) == nullptr;
-    const bool needs_positions = depends_on_range_position(keys) && text.find('[') != text.npos;
+    const bool needs_positions = depends_on_range_position(keys) && text.contains('[');
     if (is_key_of_range_member && !names_inherited_keys && !needs_positions) return false;
     assign(paths, assignment.value);
     return true;

@@ -60,7 +60,7 @@ std::vector<std::string> NameResolver::component_names_with_role(NetworkRole cat
 void NameResolver::report_unknown_name(const LocatedName& name, const std::string& noun,
                                        const std::function<std::vector<std::string>()>& names) {
   if (document_.has_invalid_components) return;
-  const bool is_pattern = name.name.find('*') != std::string::npos;
+  const bool is_pattern = name.name.contains('*');
   if (is_pattern && reported_unknown_names_.size() <= kMaxSuggestions) {
     // Callers that accept patterns come here only if nothing matches.
     std::vector<std::string> matches = names();
@@ -128,7 +128,7 @@ std::vector<std::size_t> NameResolver::find_components(const LocatedName& name,
       append(found, find_components({member, name.span}, other_end));
     return found;
   }
-  if (name.name.find('*') == std::string::npos) {
+  if (!name.name.contains('*')) {
     const auto it = component_by_name.find(name.name);
     if (it != component_by_name.end()) found.push_back(it->second);
   } else {

@@ -15,7 +15,7 @@ namespace nines {
 /// that was expanded selects all the resulting links.
 std::vector<ComponentOrGroupRef> resolve_selector(const Topology& topology, const LocatedName& name,
                                                   NameResolver& names) {
-  const bool is_pattern = name.name.find('*') != std::string::npos;
+  const bool is_pattern = name.name.contains('*');
   const bool is_set = name.name.starts_with("domain:");
   std::vector<ComponentOrGroupRef> found;
   if (!is_set && (is_pattern || (!names.component_by_name.contains(name.name) &&

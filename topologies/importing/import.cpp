@@ -28,6 +28,10 @@ ImportResult failed_import(const std::string& path, Message message, Message hin
 }
 
 ImportResult refused_import(const ConfigFile& file) {
+  if (file.format == InputFormat::unknown && file.source.text().contains('\0')) {
+    return failed_import(file.source.path(), "found a NUL byte: this is not a text file",
+                         "save the file as UTF-8");
+  }
   return {.sources = {SourceText(file.source.path(), "")},
           .diagnostics = {refusal_of(file.format, file.source.path())}};
 }

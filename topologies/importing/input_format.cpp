@@ -73,14 +73,14 @@ bool is_ansible_ini(std::string_view text) {
                          line.text[0] != ';' &&
                          (next == std::string_view::npos || line.text[next] != '=');
     follows_section = is_section;
-    return is_host || line.text.find(" ansible_host=") != std::string_view::npos ||
+    return is_host || line.text.contains(" ansible_host=") ||
            (is_section && (line.text.ends_with(":children]") || line.text.ends_with(":vars]")));
   });
 }
 
 bool is_nginx_config(std::string_view text) {
   return any_content_line(text, [](const ContentLine& line) {
-    return line.text.find('{') != std::string_view::npos &&
+    return line.text.contains('{') &&
            starts_with_any(line.text, {"upstream ", "location ", "server {", "server{", "http {",
                                        "stream {", "events {"});
   });

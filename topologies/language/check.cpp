@@ -153,7 +153,7 @@ bool SchemaChecker::check_name(const YamlValue& node) {
       text.find_first_of(kForbiddenInNames) != std::string::npos) {
     std::string sanitised = text.substr(0, 200);
     std::ranges::replace_if(
-        sanitised, [](char c) { return kForbiddenInNames.find(c) != kForbiddenInNames.npos; }, '-');
+        sanitised, [](char c) { return kForbiddenInNames.contains(c); }, '-');
     diagnostics_.add_error(node.span, Message("{} is not a valid name", node.describe()),
                            sanitised.empty() ? write_hint("db-1") : write_hint(sanitised));
     return false;
@@ -187,8 +187,7 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
   if (is_mean && node.text == "never") return check_distribution(node, p, out);
   ParseResult<double> parsed =
       parse_quantity_with_uncertainty(node, is_mean ? Dimension::duration : p.dimension);
-  if (!parsed.value && is_mean && node.text.find('(') != std::string::npos &&
-      number_prefix_length(node.text) == 0) {
+  if (!parsed.value && is_mean && node.text.contains('(') && number_prefix_length(node.text) == 0) {
     const char* const key = p.key == "mttf" ? "time_to_failure" : "time_to_repair";
     const bool is_alias = out.key_span.begin > node.span.begin;  // value is at an earlier anchor
     diagnostics_.add_error(is_alias ? node.span : SourceSpan{out.key_span.begin, node.span.end},

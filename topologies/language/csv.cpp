@@ -258,9 +258,8 @@ std::optional<SourceSpan> find_foreign_encoding(std::string_view text) {
 std::string detect_non_csv_format(std::string_view text) {
   if (text.starts_with("PK\x03\x04")) {
     const std::string_view prefix = text.substr(0, 4000);
-    if (prefix.find("opendocument") != prefix.npos) return "an OpenDocument file";
-    const bool is_office =
-        prefix.find("[Content_Types]") != prefix.npos || prefix.find("xl/") != prefix.npos;
+    if (prefix.contains("opendocument")) return "an OpenDocument file";
+    const bool is_office = prefix.contains("[Content_Types]") || prefix.contains("xl/");
     return is_office ? "an Excel workbook" : "a ZIP archive";
   }
   if (text.starts_with("\xD0\xCF\x11\xE0")) return "an old Excel workbook";

@@ -231,7 +231,7 @@ std::optional<double> consume_number(std::string_view& text, DecimalMark mark) {
   if (pos == begin) return std::nullopt;
   // Accept a trailing decimal mark, as in the "51." of Fortran and NumPy.
   const bool ends_with_mark = pos + 1 == text.size() && text[pos] == decimal;
-  if (ends_with_mark && digits.find('.') == std::string::npos) ++pos;
+  if (ends_with_mark && !digits.contains('.')) ++pos;
   if (pos < text.size() && (text[pos] == 'e' || text[pos] == 'E')) {
     const bool has_sign = pos + 1 < text.size() && (text[pos + 1] == '-' || text[pos + 1] == '+');
     if (is_digit_at(text, pos + (has_sign ? 2 : 1))) {

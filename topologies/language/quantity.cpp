@@ -48,7 +48,7 @@ double to_si_units(std::string_view number, double value, double factor) {
 }
 
 Hint digit_separator_hint(std::string_view written, const std::string& plain) {
-  const bool has_comma = written.find(',') != std::string_view::npos;
+  const bool has_comma = written.contains(',');
   return hint_to_write({has_comma, "write {}; a comma separates values", "write {}"}, plain);
 }
 
@@ -84,8 +84,7 @@ std::vector<std::string> similar_unit_symbols(std::string_view unit, Dimension d
       similar.push_back(symbols.back());
   }
   if (unit.size() < 2) similar.clear();
-  if (similar.empty() && dimension == Dimension::money_rate &&
-      unit.find('/') != std::string_view::npos) {
+  if (similar.empty() && dimension == Dimension::money_rate && unit.contains('/')) {
     // For "USD/s", list every supported period: the closest spelling, "USD/y", would mislead.
     const std::string_view currency = unit.substr(0, unit.find('/'));
     std::ranges::copy_if(symbols, std::back_inserter(similar),

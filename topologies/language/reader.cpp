@@ -373,7 +373,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
         number_prefix_length(previous.text) != previous.text.size()) {
       return false;
     }
-    const bool is_fraction = rest.text.find('%') != std::string::npos;
+    const bool is_fraction = rest.text.contains('%');
     const auto number = normalise_digit_separators(previous.text + "," + rest.text, is_fraction);
     if (!number) return false;
     previous.text = *number;

@@ -93,11 +93,10 @@ class DurationSampleReader {
     const DecimalMark mark = detector.detected_mark().value_or(DecimalMark::point);
     for (const CsvCell& cell : cells_) {
       if (!detector.detected_mark() && cell.text == detector.ambiguous_cell() &&
-          (is_spreadsheet || cell.text.find(',') != std::string_view::npos)) {
+          (is_spreadsheet || cell.text.contains(','))) {
         std::string_view rest = cell.text;
         const double as_thousands =
-            consume_number(rest, rest.find(',') == std::string_view::npos ? DecimalMark::comma
-                                                                          : DecimalMark::point)
+            consume_number(rest, !rest.contains(',') ? DecimalMark::comma : DecimalMark::point)
                 .value_or(0.0);
         return fail(cell.span, "",
                     Message("write {0}{1} or {2}0{1}", as_thousands, rest,

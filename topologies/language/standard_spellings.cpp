@@ -26,8 +26,7 @@ void use_standard_units(YamlValue& value, const Parameter& p) {
   const bool has_units = p.type == ValueType::quantity || p.type == ValueType::mean_time ||
                          p.type == ValueType::distribution;
   // A distribution may name a file or a crew, such as "24hours".
-  const bool has_name =
-      value.text.find("file=") != std::string::npos || value.text.starts_with("by(");
+  const bool has_name = value.text.contains("file=") || value.text.starts_with("by(");
   if (has_units && !has_name) value.text = with_time_symbols(value.text);
   if (!p.accepts_plain_fraction) return;
   if (const auto share = parse_number(value.text).value; share && *share > 0 && *share < 1)

@@ -15,7 +15,7 @@ using MaybeDiagnostic = std::optional<Diagnostic>;
 
 bool is_space_or_tab(char c) { return c == ' ' || c == '\t'; }
 bool is_quote(char c) { return c == '"' || c == '\''; }
-bool is_one_of(char c, std::string_view set) { return set.find(c) != std::string_view::npos; }
+bool is_one_of(char c, std::string_view set) { return set.contains(c); }
 std::uint32_t to_offset(std::size_t i) { return static_cast<std::uint32_t>(i); }
 
 struct SourceLine {
@@ -124,7 +124,7 @@ MaybeDiagnostic diagnose_unclosed_quote(const SourceText& source, const ScalarTo
                                         bool is_in_flow_style) {
   const std::string_view written = source.text_at(scalar.span);
   if (written.size() > 1 && written.back() == written.front()) {
-    if (is_in_flow_style || written.find('\n') == std::string_view::npos) return {};
+    if (is_in_flow_style || !written.contains('\n')) return {};
     const std::size_t indent = source.position(scalar.parent_offset).column - 1;
     const std::size_t first = source.position(scalar.span.begin).line;
     const std::size_t last = source.position(scalar.span.end).line;
@@ -261,7 +261,7 @@ MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlSynta
 MaybeDiagnostic diagnose_text_after_quote(const SourceText& source,
                                           const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
-  if (failure.message.find("in scalar") != std::string::npos) {
+  if (failure.message.contains("in scalar")) {
     const OpenDelimiters open = open_delimiters_at(text, text.size());
     if (!open.quote) return {};
     return unclosed_quote_error(source, *open.quote, !open.brackets.empty(), false);
@@ -275,9 +275,9 @@ MaybeDiagnostic diagnose_text_after_quote(const SourceText& source,
   const std::string_view quoted = source.text_at(failure.last_scalar.span);
   if (quoted.size() < 2 || !is_quote(quoted.front())) return {};
   const bool is_in_flow_style = is_inside_brackets(source, failure.last_scalar.span.begin);
-  if (quoted.find('\n') != std::string_view::npos ||
+  if (quoted.contains('\n') ||
       (is_in_flow_style && quoted.find_first_of(",]}") != std::string_view::npos) ||
-      (failure.last_scalar.is_key && quoted.find(':') != std::string_view::npos)) {
+      (failure.last_scalar.is_key && quoted.contains(':'))) {
     return unclosed_quote_error(source, failure.last_scalar.span.begin, is_in_flow_style,
                                 failure.last_scalar.is_key);
   }
@@ -400,7 +400,7 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
                       Message("'{}' where '{}' is expected", text[pos], closers[0]),
                       write_hint("{}{}", closers, text[pos])};
   }
-  if (failure.message.find("flow not found") == std::string::npos) return {};
+  if (!failure.message.contains("flow not found")) return {};
   if (const OpenDelimiters end = open_delimiters_at(text, text.size()); !end.brackets.empty()) {
     return unclosed_bracket_error(source, end.brackets);
   }
@@ -416,9 +416,8 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
 }
 
 MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlSyntaxError& failure) {
-  return failure.message.find("flow") == std::string::npos
-             ? diagnose_indent_at(source, failure.offset)
-             : MaybeDiagnostic{};
+  return !failure.message.contains("flow") ? diagnose_indent_at(source, failure.offset)
+                                           : MaybeDiagnostic{};
 }
 
 }  // namespace
@@ -442,7 +441,7 @@ std::optional<Diagnostic> diagnose_typo_in_scalar(const SourceText& source,
   }
   // Detect a missing space before a bracket or quote, as in: components:{…}
   for (const std::string_view mark : {":{", ":[", ":\""}) {
-    if (!scalar.is_key || written.find(mark) == std::string_view::npos) continue;
+    if (!scalar.is_key || !written.contains(mark)) continue;
     return missing_space_error(source, span_of_value_at(text, scalar.span.begin, false));
   }
   // Detect an over-indented list item, which YAML appends to the previous item.
@@ -517,7 +516,7 @@ std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint
     std::size_t level = other.indent();
     // A key in a list item must align with the item's first key, after "- ".
     if (is_list_item(other) && !is_list_item(line)) {
-      if (other.text.find(": ") == std::string_view::npos) continue;
+      if (!other.text.contains(": ")) continue;
       level += 2;
     }
     if (levels.empty() || level < levels.back()) levels.push_back(level);

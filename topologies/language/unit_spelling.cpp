@@ -51,9 +51,9 @@ constexpr std::array kCurrencySpellings{
 template <std::size_t N>
 std::string_view find_unit_symbol(const std::array<UnitSymbolAliases, N>& spellings,
                                   const std::string& word) {
-  if (word.empty() || word.find(' ') != std::string::npos) return {};
+  if (word.empty() || word.contains(' ')) return {};
   for (const UnitSymbolAliases& spelling : spellings) {
-    if (spelling.aliases.find(" " + word + " ") != std::string_view::npos) return spelling.symbol;
+    if (spelling.aliases.contains(" " + word + " ")) return spelling.symbol;
   }
   return {};
 }
@@ -127,9 +127,7 @@ std::string respell_size(const std::string& number, const std::string& unit) {
     return number + std::string(symbol);
   }
   for (std::size_t i = 0; i < kBinarySizeSpellings.size(); ++i) {
-    if (kBinarySizeSpellings[i].aliases.find(" " + unit + " ") == std::string_view::npos ||
-        unit.empty())
-      continue;
+    if (!kBinarySizeSpellings[i].aliases.contains(" " + unit + " ") || unit.empty()) continue;
     const double binary_factor = std::pow(1.024, static_cast<double>(i + 1));
     return fmt::format("{:.5g}{}", parse_number_or_one(number) * binary_factor,
                        kBinarySizeSpellings[i].symbol);

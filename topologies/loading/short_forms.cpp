@@ -60,7 +60,7 @@ class Selection {
     for (const YamlValue& item : names->items) add(&item);
     for (const MapEntry& entry : names->entries) add(&entry.value);
     for (std::string& name : names_in_range(names->text))
-      (name.find('*') == std::string::npos ? names_ : patterns_).insert(std::move(name));
+      (!name.contains('*') ? names_ : patterns_).insert(std::move(name));
   }
   bool selects_any_of(const std::string& range) const {
     return std::ranges::any_of(names_in_range(range), [&](const std::string& name) {

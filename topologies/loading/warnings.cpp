@@ -113,7 +113,7 @@ void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& dia
     if (entry.key.text != "title" && entry.key.text != kCitationKey)
       warn_about_ambiguous_decimal_points(entry.value, diagnostics);
   }
-  if (node.kind != YamlValue::Kind::scalar || node.text.find('.') == std::string::npos) return;
+  if (node.kind != YamlValue::Kind::scalar || !node.text.contains('.')) return;
   static const std::regex number_regex =
       make_regex("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
   std::smatch match;

@@ -128,8 +128,7 @@ std::vector<SignalId> SymptomClassifier::domain_and_host_signals() const {
   if (domains_up_ != kNone<SignalId>) signals.push_back(domains_up_);
   if (guest_ == nullptr) return signals;
   signals.push_back(guest_->host_usable);
-  // Not `append`, for which GCC 14 reports a false array-bounds error here.
-  for (const SignalId signal : guest_->stopped_by_host_signals) signals.push_back(signal);
+  signals.append_range(guest_->stopped_by_host_signals);
   return signals;
 }
 

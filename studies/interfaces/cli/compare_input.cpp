@@ -24,8 +24,8 @@ struct ComparedSide {
 
 bool is_terraform_plan(const ImportResult& imported) {
   const std::string& text = imported.sources.front().text();
-  return imported.has_before_and_after || (detect_format(text) == InputFormat::terraform &&
-                                           text.find("\"planned_values\"") != std::string::npos);
+  return imported.has_before_and_after ||
+         (detect_format(text) == InputFormat::terraform && text.contains("\"planned_values\""));
 }
 
 /// Prints the errors of an import. Warnings wait until all sides are known.

@@ -110,7 +110,7 @@ class StudyProgressPrinter {
 
 /// Returns `name` if it is a path, else the path of the library study of that name, or throws.
 std::string resolve_study_path(const std::string& name) {
-  if (name == "-" || ::access(name.c_str(), F_OK) == 0 || name.find('/') != std::string::npos ||
+  if (name == "-" || ::access(name.c_str(), F_OK) == 0 || name.contains('/') ||
       name.ends_with(".yaml") || name.ends_with(".json")) {
     return name;
   }

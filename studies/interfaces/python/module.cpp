@@ -173,8 +173,7 @@ struct PyResults {
   std::string html() const {
     std::string rows;
     for (const auto& [subject, measure, e] : estimates) {
-      if (measure.find(':') != std::string::npos && !measure.starts_with(kSamplingWarningKey))
-        continue;
+      if (measure.contains(':') && !measure.starts_with(kSamplingWarningKey)) continue;
       rows += fmt::format(
           "<tr><td>{}</td><td>{}</td><td>{:.8g}</td><td>{:.8g}</td><td>{:.8g}</td></tr>",
           report::escape_html(subject), report::escape_html(measure), e.value, e.low, e.high);

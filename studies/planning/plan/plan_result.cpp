@@ -254,9 +254,10 @@ double PlanScheduler::assessed_cost_difference(const DesignAssessment& design,
   // Designs that differ only in price have equal blocks, though not equally many.
   const auto& a = chosen_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
   const auto& b = design_blocks.rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
-  if (const auto [i, j] = std::ranges::mismatch(a, b); i == a.end() || j == b.end())
+  if (const auto [i, j] = std::ranges::mismatch(a, b); i == a.end() || j == b.end()) {
     return fixed_cost_per_year(*design.driver->design().system) -
            fixed_cost_per_year(*chosen.driver->design().system);
+  }
   for (const DesignDifference& d : differences_between(chosen, design, settings_.confidence)) {
     if (d.measure == ComparedMeasure::cost_per_year) return d.difference.value;
   }

@@ -133,8 +133,7 @@ PlanScheduler::PlanScheduler(DesignCache& designs,
         "nothing has a price, so designs cannot be ranked by cost\n"
         "hint: write cost: {buy: 4000 USD, run: 90 USD/month} in types, components or parts");
   }
-  if (settings_.cost_tolerance_text.find(currency) == std::string::npos &&
-      !settings_.cost_tolerance_text.empty()) {
+  if (!settings_.cost_tolerance_text.contains(currency) && !settings_.cost_tolerance_text.empty()) {
     throw std::invalid_argument(fmt::format("'cost_tolerance' is \"{}\", but prices are in {}",
                                             settings_.cost_tolerance_text, currency));
   }

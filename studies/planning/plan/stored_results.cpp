@@ -13,9 +13,7 @@ namespace {
 void add_stored_figures(std::size_t design, std::vector<NamedEstimate> figures,
                         StoredResults& results) {
   for (NamedEstimate& figure : figures) {
-    if (figure.measure.find(':') != std::string::npos ||
-        figure.service_or_group.find('/') != std::string::npos)
-      continue;
+    if (figure.measure.contains(':') || figure.service_or_group.contains('/')) continue;
     StoredResults::Column& column =
         results.columns[{std::move(figure.service_or_group), std::move(figure.measure)}];
     column.resize(results.statuses.size());

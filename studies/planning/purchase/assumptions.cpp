@@ -9,9 +9,7 @@ namespace {
 InputAssumption::Kind classify_input(const NumericModelInput& input) {
   using Kind = InputAssumption::Kind;
   const Parameter& p = *input.parameter;
-  const auto is_under = [&](const char* key) {
-    return input.key_path.find(key) != std::string::npos;
-  };
+  const auto is_under = [&](const char* key) { return input.key_path.contains(key); };
   const bool is_quantity = p.type == ValueType::quantity;
   if (is_quantity && (p.dimension == Dimension::money || p.dimension == Dimension::money_rate)) {
     return Kind::other;
@@ -51,8 +49,7 @@ void add_input_assumptions(const Topology& topology, std::vector<InputAssumption
           existing.varies_by_design || existing.input.text_as_written != input.text_as_written;
       continue;
     }
-    assumptions.push_back(
-        {input, classify_input(input), input.text_as_written.find("..") != std::string::npos});
+    assumptions.push_back({input, classify_input(input), input.text_as_written.contains("..")});
   }
 }
 

@@ -60,7 +60,7 @@ std::string find_name_range_key_for_members(const LoadResult& design,
   if (components == nullptr) return {};
   for (const MapEntry& entry : components->entries) {
     Message range_error;
-    if (entry.key.text.find("[1..") != std::string::npos &&
+    if (entry.key.text.contains("[1..") &&
         std::ranges::is_permutation(expand_name_range(entry.key.text, range_error), members))
       return entry.key.text;
   }
@@ -344,7 +344,7 @@ std::pair<std::string, std::string> extra_price_of(const DesignOption& option) {
   std::string name =
       option.name + (option.kind == OptionKind::replication ? " synchronous replication" : "");
   std::ranges::replace_if(
-      name, [](char c) { return std::string_view(" .*").find(c) != std::string_view::npos; }, '-');
+      name, [](char c) { return std::string_view(" .*").contains(c); }, '-');
   std::erase_if(name, [](char c) { return c == '[' || c == ']'; });
   return {"costs.extras." + name, prices.empty() ? "" : "{" + join(prices, ", ") + "}"};
 }

@@ -89,8 +89,7 @@ class JsonRecordReader {
 
   RecordKind read(const std::string& text) {
     constexpr std::array kTelltaleKeys{"\"metric\"", "\"resultType\"", "\"errorType\"", "\"kind\""};
-    if (std::ranges::none_of(kTelltaleKeys,
-                             [&](const char* key) { return text.find(key) != std::string::npos; }))
+    if (std::ranges::none_of(kTelltaleKeys, [&](const char* key) { return text.contains(key); }))
       refuse_format();
     JsonNode rest;
     try {

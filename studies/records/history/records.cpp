@@ -59,7 +59,7 @@ void add_records(const std::string& path, std::string text, const RecordOptions&
                  Records& records) {
   if (text.empty()) throw std::invalid_argument(path + ": the file is empty");
   const RecordKind kind = is_json_text(text)
-                              ? add_json_records(path, std::move(text), options, records)
+                              ? add_json_records(path, text, options, records)
                               : add_incident_table(path, std::move(text), options, records);
   if (records.kind.value_or(kind) != kind) {
     throw std::invalid_argument(path +

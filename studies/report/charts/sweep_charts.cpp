@@ -33,8 +33,7 @@ bool is_share_that_is_met(const std::string& key) {
 
 DisplayUnit unit_of_measure(const std::string& key) {
   if (is_share_that_is_met(key)) return DisplayUnit::percent;
-  const bool is_time =
-      (key.ends_with("_s") && !key.ends_with("_per_s")) || key.find("_s_p") != std::string::npos;
+  const bool is_time = (key.ends_with("_s") && !key.ends_with("_per_s")) || key.contains("_s_p");
   return is_time ? DisplayUnit::duration : DisplayUnit::number;
 }
 

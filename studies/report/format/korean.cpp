@@ -14,7 +14,7 @@ namespace {
 
 enum class FinalSound : unsigned char { vowel, l, other_consonant };
 
-bool is_one_of(char c, std::string_view letters) { return letters.find(c) != letters.npos; }
+bool is_one_of(char c, std::string_view letters) { return letters.contains(c); }
 
 /// Returns the sound in which a lower-case Latin word ends when a Korean reads it.
 FinalSound final_sound_of_latin_word(std::string_view word) {

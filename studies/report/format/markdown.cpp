@@ -17,7 +17,7 @@ std::string markdown_command(std::string_view command) {
   std::ranges::replace_if(
       text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
   std::string fence = "`";
-  while (text.find(fence) != std::string::npos) fence += '`';
+  while (text.contains(fence)) fence += '`';
   const std::string padding = fence.size() > 1 ? " " : "";
   return fence + padding + text + padding + fence;
 }
@@ -45,7 +45,7 @@ std::string escape_markdown(std::string_view text) {
       i = close + fence - 1;
       continue;
     }
-    if (kMarkup.find(c) != std::string_view::npos) out += '\\';
+    if (kMarkup.contains(c)) out += '\\';
     out += c == '\n' || c == '\r' ? ' ' : c;
     // GitHub links "@name", "#1" and addresses even if they are escaped.
     if (c == '@' || c == '#' || text.substr(i).starts_with("://")) out += "&#8203;";

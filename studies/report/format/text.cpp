@@ -102,7 +102,7 @@ std::string format_decimal(double value, int digits) {
   const int decimals =
       std::max(0, digits - 1 - static_cast<int>(std::floor(std::log10(magnitude))));
   std::string text = fmt::format("{:.{}f}", value, decimals);
-  if (text.find('.') != std::string::npos) {
+  if (text.contains('.')) {
     while (text.back() == '0') text.pop_back();
     if (text.back() == '.') text.pop_back();
   }

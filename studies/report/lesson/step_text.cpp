@@ -22,7 +22,7 @@ std::string availability_text(const Localiser& i18n, double share, double half_w
   std::string digits =
       share < 1.0 ? format_percent_digits(share, std::max(half_width, 0.05 * (1.0 - share)))
                   : "100";
-  if (digits.find('.') != std::string::npos) digits.erase(digits.find_last_not_of('0') + 1);
+  if (digits.contains('.')) digits.erase(digits.find_last_not_of('0') + 1);
   if (digits.ends_with('.')) digits.pop_back();
   return i18n("{} %", digits);
 }

@@ -53,7 +53,7 @@ std::string singular(std::string noun) {
 const char* korean_counter(const FactorSetting& setting) {
   const auto mentions = [&](std::initializer_list<const char*> words) {
     const std::string name = setting.factor_name + " " + setting.factor_title;
-    return std::ranges::any_of(words, [&](const char* w) { return name.find(w) != name.npos; });
+    return std::ranges::any_of(words, [&](const char* w) { return name.contains(w); });
   };
   if (mentions({"server", "host", "서버", "호스트"})) return "대";
   if (mentions({"site", "region", "사이트", "리전"})) return "곳";
@@ -252,9 +252,9 @@ std::string setting_text(const Localiser& i18n, const FactorSetting& setting,
   if (setting.kind == FactorSetting::Kind::count) return count_setting_text(i18n, setting);
   if (auto phrase = common_level_phrase(i18n, setting, all)) return *phrase;
   if (parse_number(label).value) return factor + " " + label;
-  const bool is_value = parse_si_value(label) || label.find('(') != std::string::npos;
+  const bool is_value = parse_si_value(label) || label.contains('(');
   // A label of several words describes the only factor well enough without the factor's name.
-  if (!is_value && all.size() == 1 && label.find(' ') != std::string::npos) return label;
+  if (!is_value && all.size() == 1 && label.contains(' ')) return label;
   return i18n("{} ({})", factor, is_value ? readable_value(i18n, label).value : label);
 }
 
@@ -310,7 +310,7 @@ std::string input_name(const Localiser& i18n, const NumericModelInput& input,
 ReadableValue readable_value(const Localiser& i18n, const std::string& text_as_written) {
   std::string text = text_as_written;
   const std::string range = take_uncertainty_range(i18n, text);
-  if (text.find('(') == std::string::npos) return {quantity_text(i18n, text), range};
+  if (!text.contains('(')) return {quantity_text(i18n, text), range};
   const FileReader read_no_file = [](const std::string&, Message&) { return std::nullopt; };
   const DistributionPtr distribution = parse_distribution(text, read_no_file).distribution;
   if (!distribution || !std::isfinite(distribution->mean())) return {text, range};

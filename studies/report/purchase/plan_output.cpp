@@ -404,7 +404,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
         const auto [header, meaning] = share_met_header_and_meaning(o);
         headers.push_back(header);
         const std::string line = fmt::format("  {}: {}\n", header, meaning);
-        if (legend.find(line) == std::string::npos) legend += line;
+        if (!legend.contains(line)) legend += line;
       }
     }
   }

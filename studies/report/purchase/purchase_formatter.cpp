@@ -55,8 +55,8 @@ std::string PurchaseReportFormatter::priced_loss_kinds_text() const {
 }
 
 template <class Format>
-std::string PurchaseReportFormatter::value_or_range_text(const Estimate& e, Format format,
-                                                         Format coarse_format) const {
+std::string PurchaseReportFormatter::value_or_range_text(const Estimate& e, const Format& format,
+                                                         const Format& coarse_format) const {
   const double half_width = 0.5 * (e.high - std::max(0.0, e.low));
   if (half_width <= 0.1 * e.value || e.high <= 0) return format(e.value);
   if (std::isinf(e.high) && !(e.value > 0)) return i18n("none seen");

@@ -115,7 +115,8 @@ class PurchaseReportFormatter {
   /// Returns the settings that differ from the best design's; empty with fewer than three factors.
   std::vector<FactorSetting> settings_differing_from_best(const CandidateDesign& design) const;
   template <class Format>
-  std::string value_or_range_text(const Estimate& e, Format format, Format coarse_format) const;
+  std::string value_or_range_text(const Estimate& e, const Format& format,
+                                  const Format& coarse_format) const;
   std::string with_plan_currency(const std::string& digits) const;
 };
 

@@ -40,7 +40,7 @@ std::string helm_template_at(const ConfigLocation& location,
     return std::isalnum(c) != 0 || c == '/' || c == '.' || c == '-' || c == '_';
   };
   const bool is_template =
-      path.find("/templates/") != std::string::npos && std::ranges::all_of(path, is_path_character);
+      path.contains("/templates/") && std::ranges::all_of(path, is_path_character);
   return is_template ? path : "";
 }
 
@@ -329,7 +329,7 @@ class ReviewWriter {
   std::string title_with_objects(const CandidateChange& change) const {
     const auto fits_title = [&](const ReviewedChange& other) {
       return other.change.title == change.title ||
-             other.change.edit.english().find(change.title.english()) != std::string::npos;
+             other.change.edit.english().contains(change.title.english());
     };
     const std::vector<std::string> names = object_names(change);
     const std::string objects = i18n_.join_names(names, 1);

@@ -142,7 +142,7 @@ std::vector<CheckFinding> find_gains_from_omitted_keys(const ComparedDesign& bas
   const std::vector<NamedVerdict> verdicts = verdicts_of(design.estimates);
   for (const NamedVerdict& old : verdicts_of(baseline.estimates)) {
     // The verdicts of single services come and go with the number of services.
-    if (old.verdict() == Verdict::met || old.key.find(':') != std::string::npos ||
+    if (old.verdict() == Verdict::met || old.key.contains(':') ||
         std::ranges::count(verdicts, old.key, &NamedVerdict::key) > 0)
       continue;
     found.push_back(

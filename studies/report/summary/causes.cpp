@@ -143,8 +143,7 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string category_text = cause_category_label(context, service, cause.category);
     const bool is_component_failure = category_text.empty() && similar.is_component(component);
     // A user-defined category may be "hangs of pods" or "lost"; append "failures" only to a noun.
-    const bool is_noun =
-        cause.category.name.find(' ') == std::string::npos && cause.category.name != "lost";
+    const bool is_noun = !cause.category.name.contains(' ') && cause.category.name != "lost";
     const std::string word = failure_mode_word(i18n, cause.category.name);
     const std::string mode = !category_text.empty()              ? category_text
                              : !is_component_failure || !is_noun ? word

@@ -390,9 +390,8 @@ SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   if (context.is_import() && std::ranges::none_of(topology.components, has_capacity))
     add_unique(risks, i18n("overload"));
   if (risks.empty()) return {};
-  const bool has_inner_list = std::ranges::any_of(risks, [](const std::string& risk) {
-    return risk.find(',') != std::string::npos || risk.find(" and ") != std::string::npos;
-  });
+  const bool has_inner_list = std::ranges::any_of(
+      risks, [](const std::string& risk) { return risk.contains(',') || risk.contains(" and "); });
   return {{i18n("Not modelled"), join(risks, has_inner_list ? "; " : ", ")}};
 }
 

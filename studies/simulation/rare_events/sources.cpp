@@ -297,7 +297,7 @@ std::uint32_t RareEventSourceList::unlikely_outcome_source(ReactionId reaction,
 
 bool has_exact_cdf(const Distribution& distribution) {
   return !distribution.depends_on_start_time() &&
-         (distribution.has_density() || distribution.to_string().find("sum(") == std::string::npos);
+         (distribution.has_density() || !distribution.to_string().contains("sum("));
 }
 
 double arrivals_per_run(const Model& model, const RareEventSource& arrival,

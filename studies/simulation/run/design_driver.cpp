@@ -362,7 +362,7 @@ const RunsSummary* DesignDriver::typical_runs() const {
 }
 
 Assessment DesignDriver::assessment(EstimateDetail detail,
-                                    std::optional<CampaignOutcome> assumed_check) const {
+                                    const std::optional<CampaignOutcome>& assumed_check) const {
   if (solution_) return assess_solved_block(*design_->topology, *solution_);
   Campaign campaign = design_->campaign;
   // A design that a plan has only screened is judged like any other plain runs.

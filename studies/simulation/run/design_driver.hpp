@@ -92,7 +92,7 @@ class DesignDriver {
   /// `assumed_check` stands in for a check for rare causes. Throws `InvalidDesignError` for a
   /// design that could not be solved.
   Assessment assessment(EstimateDetail detail = EstimateDetail::all,
-                        std::optional<CampaignOutcome> assumed_check = {}) const;
+                        const std::optional<CampaignOutcome>& assumed_check = {}) const;
 
  private:
   /// Counts the blocks of one kind, which are numbered from `first_block`.

@@ -108,7 +108,7 @@ bool reaches_precision(const System& system, const Campaign& campaign,
   for (std::size_t s = 0; s < estimates.services.size() && is_outage_measure; ++s) {
     const ServiceEstimates& service = estimates.services[s];
     const ServiceSummary& plain = outcome.summary.service(s);
-    const bool is_of_full_outages = campaign.precision_measure.find("outage") != std::string::npos;
+    const bool is_of_full_outages = campaign.precision_measure.contains("outage");
     const bool has_few_samples =
         service.rare_event_runs > 0
             ? service.effective_runs < kMinEffectiveRuns
@@ -335,9 +335,10 @@ class StepChooser {
       return more_plain_runs();
     }
     // Skip the looks at which the budget would be far from used up, so that no worker waits.
+    constexpr std::uint64_t kMaxInitialBlocks = kMaxInitialPlainRuns / kRunsPerBlock;
     const double safe_blocks = std::min(
         0.5 * kInitialPlainCpuBudget_s / plain_cpu_s() * static_cast<double>(full_blocks()),
-        static_cast<double>(kMaxInitialPlainRuns / kRunsPerBlock));
+        static_cast<double>(kMaxInitialBlocks));
     std::uint64_t blocks = next_precision_check_block(full_blocks());
     while (static_cast<double>(next_precision_check_block(blocks)) <= safe_blocks)
       blocks = next_precision_check_block(blocks);

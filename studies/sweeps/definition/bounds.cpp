@@ -135,7 +135,7 @@ void read_plan_settings(const Settings& settings, const Topology& base, Study& s
   if (!plan_keys.has("cost_tolerance")) return;
   plan.cost_tolerance_per_year = plan_keys.number("cost_tolerance") * kYear_s;
   plan.cost_tolerance_text = plan_keys.at("cost_tolerance").source_text;
-  if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
+  if (plan.cost_tolerance_text.contains(base.costs.currency)) return;
   diagnostics.add_error(plan_keys.at("cost_tolerance").value_span,
                         Message("'cost_tolerance' is \"{}\", but the topology's prices are "
                                 "in {}; expected one currency",

@@ -148,8 +148,7 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const LoadRe
 
 bool DesignTable::names_input(const std::string& name) const {
   return factors_.find(name) != nullptr ||
-         (name.find('.') != std::string::npos &&
-          !find_document_paths(topology_.root, name).paths.empty());
+         (name.contains('.') && !find_document_paths(topology_.root, name).paths.empty());
 }
 
 /// Splits a unit off the name of an input: "mttf (h)" or "mttf [h]".
@@ -261,7 +260,7 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
       of_names.add_error(column.span,
                          Message("column '{}' is neither a factor nor a key path", column.name),
                          !closest.empty() ? suggestion_for(column.name, {closest})
-                         : column.name.find('.') != std::string::npos
+                         : column.name.contains('.')
                              ? Hint(of_path.message)
                              : Hint("to copy it to the results, list it under 'id' of the table"));
     }
@@ -300,7 +299,7 @@ std::optional<DecimalMark> DesignTable::detect_decimal_mark(char separator) cons
   }
   const std::string_view ambiguous = detector.ambiguous_cell();
   if (detector.detected_mark() || ambiguous.empty() ||
-      (separator != ';' && separator != '\t' && ambiguous.find(',') == std::string_view::npos))
+      (separator != ';' && separator != '\t' && !ambiguous.contains(',')))
     return detector.detected_mark();
   for (const Column& column : columns_) {
     const auto cell = std::ranges::find(column.cells, ambiguous, &CsvCell::text);

@@ -89,7 +89,7 @@ std::string interpolate_value(const LevelRange& range, double position) {
     const int decimals =
         std::clamp(5 - static_cast<int>(std::floor(std::log10(percent_left))), 0, 15);
     std::string text = fmt::format("{:.{}f}", 100.0 * value, decimals);
-    while (text.find('.') != std::string::npos && text.ends_with('0')) text.pop_back();
+    while (text.contains('.') && text.ends_with('0')) text.pop_back();
     if (text.ends_with('.')) text.pop_back();
     return text + unit_suffix(range.from);
   }

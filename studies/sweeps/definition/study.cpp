@@ -398,7 +398,7 @@ class StudyReader {
       const YamlValue* table = loaded_study_.base_topology->root.find(section);
       if (table == nullptr) continue;
       for (const MapEntry& entry : table->entries) {
-        if (entry.key.text.find("[1..") == std::string::npos) continue;
+        if (!entry.key.text.contains("[1..")) continue;
         ranges.push_back(entry.key.text);
         if (entry.key.text == name.name) range_section = section;
       }

@@ -98,7 +98,7 @@ LessonTopologyPtr LessonAssetLoader::load_design(const LocatedName& name) {
   if (const auto cached = designs_.find(name.name); cached != designs_.end()) return cached->second;
   const YamlValue* embedded = nullptr;
   fs::path path = library_topology_path(name.name);
-  const bool is_in_library = !path.empty() && name.name.find('/') == std::string::npos;
+  const bool is_in_library = !path.empty() && !name.name.contains('/');
   if (!is_in_library) path.clear();
   for (const char* extension : {"", ".yaml", ".yml", ".json"}) {
     if (embedded == nullptr) embedded = find_embedded_file(name.name + extension);
@@ -173,8 +173,7 @@ std::optional<std::string> LessonAssetLoader::load_image(const std::string& name
 
 void LessonAssetLoader::load_images(const std::string& markdown, SourceSpan span) {
   for (const std::string& name : find_image_names(markdown)) {
-    if (name.starts_with("data:") || name.find("://") != std::string::npos ||
-        image_data_urls_.contains(name))
+    if (name.starts_with("data:") || name.contains("://") || image_data_urls_.contains(name))
       continue;
     if (const auto url = load_image(name, span))
       file_contents_by_name_[name] = image_data_urls_[name] = *url;

@@ -23,11 +23,18 @@
 
 namespace nines::test {
 
+/// A template so that clang accepts an empty vector of them while `YamlNode` is incomplete.
+template <class Node>
+struct NamedNode {
+  std::string first;
+  Node second;
+};
+
 /// A node of the YAML document being generated: either literal text or an ordered map.
 struct YamlNode {
   std::string text = {};
   const MapSchema* schema = nullptr;  ///< keys that this map may have; null: not tracked
-  std::vector<std::pair<std::string, YamlNode>> entries = {};
+  std::vector<NamedNode<YamlNode>> entries = {};
 
   bool has(const std::string& key) const {
     return std::any_of(entries.begin(), entries.end(),

@@ -25,7 +25,7 @@ const fs::path kBadFilesDir = source_path("tests/topologies/bad");
 class BadTopology : public testing::TestWithParam<std::string> {};
 
 TEST_P(BadTopology, ProducesTheExpectedMessage) {
-  const std::string name = GetParam();
+  const std::string& name = GetParam();
   const LoadResult loaded = load_topology(
       name + ".yaml", file_contents(kBadFilesDir / (name + ".yaml")), kBadFilesDir.string());
   EXPECT_FALSE(loaded.topology);

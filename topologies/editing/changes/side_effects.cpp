@@ -97,8 +97,7 @@ std::set<std::string> entries_only_in(const FlatDesign& a, const FlatDesign& b,
     if (b.contains(id)) continue;
     names.insert({id.second, "domain:" + id.second});
     const bool is_node_or_domain = id.first == "components" || id.first == "domains";
-    if (!is_node_or_domain && text.find(" " + id.second + ",") == std::string::npos)
-      unnamed.push_back(id.second);
+    if (!is_node_or_domain && !text.contains(" " + id.second + ",")) unnamed.push_back(id.second);
   }
   return names;
 }

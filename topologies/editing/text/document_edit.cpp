@@ -497,7 +497,7 @@ std::string yaml_scalar(std::string_view text, bool in_flow) {
     for (const std::string_view null_word : {"null", "Null", "NULL", "~"}) {
       if (text == null_word) return false;
     }
-    if (std::string_view("-?:,[]{}#&*!|>'\"%@`").find(text.front()) != std::string_view::npos) {
+    if (std::string_view("-?:,[]{}#&*!|>'\"%@`").contains(text.front())) {
       const bool is_negative_number = text.front() == '-' && text.size() > 1 && text[1] != ' ';
       if (!is_negative_number) return false;
     }
@@ -506,7 +506,7 @@ std::string yaml_scalar(std::string_view text, bool in_flow) {
       if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F) return false;
       if (c == ':' && (i + 1 == text.size() || text[i + 1] == ' ')) return false;
       if (c == '#' && i > 0 && text[i - 1] == ' ') return false;
-      if (in_flow && std::string_view(",[]{}?").find(c) != std::string_view::npos) return false;
+      if (in_flow && std::string_view(",[]{}?").contains(c)) return false;
     }
     return true;
   };

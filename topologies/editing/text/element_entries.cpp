@@ -168,7 +168,7 @@ std::optional<YamlEntryLocation> locate_entry(const YamlValue& root, const std::
     if (map == nullptr) continue;
     for (const auto& [key, value] : map->entries) {
       if (key.text == bare_name) return YamlEntryLocation{section, key.text, 1};
-      if (key.text.find('[') == std::string::npos) {
+      if (!key.text.contains('[')) {
         // Only one-to-many links are named "<key>.<component>", e.g. "uplink.web-1".
         const bool is_one_to_many =
             std::string_view(section) == "links" && bare_name.starts_with(key.text + ".") &&
@@ -185,8 +185,7 @@ std::optional<YamlEntryLocation> locate_entry(const YamlValue& root, const std::
 }
 
 bool is_one_to_many_link(const YamlEntryLocation& location) {
-  return location.section == "links" && location.name_range_size > 1 &&
-         location.key.find('[') == std::string::npos;
+  return location.section == "links" && location.name_range_size > 1 && !location.key.contains('[');
 }
 
 bool is_spread_over_domains(const YamlValue& root, const YamlEntryLocation& location) {

@@ -120,7 +120,7 @@ std::optional<std::string> parse_price(const std::string& typed, const std::stri
     if (!value || !low || !high) return std::nullopt;
     return *value + " (" + *low + ".." + *high + ")";
   }
-  if (typed.find('-') != std::string::npos) return std::nullopt;
+  if (typed.contains('-')) return std::nullopt;
   const std::size_t slash = std::min(typed.find('/'), typed.size());
   std::string amount = typed.substr(0, slash);
   amount.erase(amount.find_last_not_of(' ') + 1);
@@ -132,7 +132,7 @@ std::optional<std::string> parse_price(const std::string& typed, const std::stri
   const std::string with_currency = amount + " " + currency + period;
   for (std::string text : {with_currency, typed, amount + period}) {
     if (!parse_quantity(text, dimension).value) text = respell_quantity(text, dimension);
-    if (text.find(currency) != std::string::npos) return text;
+    if (text.contains(currency)) return text;
   }
   return std::nullopt;
 }

@@ -76,8 +76,7 @@ std::vector<std::string> components_matching_wildcard(const YamlValue& root,
 
 /// Returns true if a name, range or wildcard pattern matches any element of `root`.
 bool name_matches_any_element(const YamlValue& root, const std::string& name) {
-  if (name.find('*') != std::string::npos)
-    return !components_matching_wildcard(root, name, "").empty();
+  if (name.contains('*')) return !components_matching_wildcard(root, name, "").empty();
   return std::ranges::any_of(members_of(name), [&](const std::string& member) {
     return locate_entry(root, member).has_value();
   });

@@ -98,7 +98,7 @@ class FailoverNameResolver {
         if (expanded.size() > count_before || is_reported || &group != &first_shard) continue;
         diagnostics_.add_error(
             name.span,
-            is_set || name.name.find('*') != std::string::npos
+            is_set || name.name.contains('*')
                 ? Message("no member of group '{}' matches '{}'", group.declared_name(), name.name)
                 : Message("'{}' is not a member of group '{}'", name.name, group.declared_name()),
             suggestion_for(name.name, member_names));
@@ -112,7 +112,7 @@ class FailoverNameResolver {
   /// Resolves a name or pattern to components, domains or an unsharded group, or reports an error.
   std::vector<ComponentOrGroupRef> resolve_failover_dependencies(const LocatedName& name) {
     std::vector<ComponentOrGroupRef> found;
-    if (name.name.find('*') == std::string::npos) {
+    if (!name.name.contains('*')) {
       const std::optional<ComponentOrGroupRef> ref = names_.resolve_dependency(name, true);
       if (ref && ref->is_group && topology_.groups[ref->index].shard) {
         names_.report_sharded_group_not_allowed(name);

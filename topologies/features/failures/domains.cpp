@@ -19,7 +19,7 @@ std::vector<LocatedName> expand_domain_globs(const std::vector<LocatedName>& lis
   std::vector<LocatedName> expanded;
   for (const LocatedName& name : listed) {
     const std::size_t count_before = expanded.size();
-    if (name.name.find('*') != std::string::npos) {
+    if (name.name.contains('*')) {
       for (const std::string& domain : names.component_names_with_role(NetworkRole::domain)) {
         if (matches_glob(name.name, domain)) expanded.push_back({domain, name.span});
       }

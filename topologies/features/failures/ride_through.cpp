@@ -136,7 +136,7 @@ bool is_battery(const Topology& topology, ComponentOrGroupRef ref) {
     words += std::isalpha(byte) != 0 ? static_cast<char>(std::tolower(byte)) : ' ';
   }
   words += ' ';
-  return words.find(" ups ") != std::string::npos || words.find(" battery ") != std::string::npos;
+  return words.contains(" ups ") || words.contains(" battery ");
 }
 
 }  // namespace

@@ -115,7 +115,7 @@ class HostClusterFinder {
           matches(component.declared_name()))
         found.push_back(c);
     }
-    const bool is_pattern = name.name.find('*') != std::string::npos;
+    const bool is_pattern = name.name.contains('*');
     for (std::size_t g = 0; noun.ends_with("group") && g < topology_.groups.size(); ++g) {
       if (!is_pattern && matches(topology_.groups[g].declared_name()))
         append(found, leaves_of_group(g));

@@ -21,7 +21,7 @@ bool has_known_size(const Topology& topology, ComponentOrGroupRef place) {
 void check_growth(const Field<double>& growth, bool has_base, Diagnostics& diagnostics) {
   if (!has_base) {
     diagnostics.add_ineffective_key_error(growth, "there is no 'data' or 'count' that could grow");
-  } else if (growth && growth.text.find("%/") == std::string::npos) {
+  } else if (growth && !growth.text.contains("%/")) {
     diagnostics.add_error(
         growth.value_span,
         Message("'growth' is {}; expected a percentage per year or month", growth.text),

@@ -119,9 +119,9 @@ class UseFinder {
     const std::size_t root = topology_.components.size();
     Graph graph(root + 1);
     for (std::size_t c = 0; c < root; ++c) {
-      if (is_used_[c]) boost::add_edge(root, c, graph);
+      if (is_used_[c]) boost::add_edge(root, c, 0, graph);
       for (const std::size_t other : links_.neighbours_of(c)) {
-        if (c < other) boost::add_edge(c, other, graph);
+        if (c < other) boost::add_edge(c, other, 0, graph);
       }
     }
     std::vector<bool> has_root(

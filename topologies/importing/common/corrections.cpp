@@ -25,8 +25,7 @@ Message Corrections::read(const std::string& key, const std::string& value,
     }
   } else if (key == "nines/accept") {
     for (std::string finding : split_list(value)) {
-      if (finding.find(':') == std::string::npos && finding != "lost-writes")
-        finding.append(":").append(name);
+      if (!finding.contains(':') && finding != "lost-writes") finding.append(":").append(name);
       accepted_findings.push_back(std::move(finding));
     }
   } else if (key.starts_with("nines/")) {

@@ -137,7 +137,7 @@ std::string format_block_settings(const DraftSettings& settings) {
   for (const auto& [key, value] : settings) {
     const std::string line = format_setting(key, value);
     const bool is_flow = value.starts_with('{') || value.starts_with('[');
-    out += is_flow && value.find('\n') == std::string::npos ? wrap_flow_line(line, 6) : line;
+    out += is_flow && !value.contains('\n') ? wrap_flow_line(line, 6) : line;
     out += '\n';
   }
   return out;
@@ -150,7 +150,7 @@ std::string format_entries(const std::vector<DraftEntry>& entries) {
     const std::string line = fmt::format("  {}: {}", entry.name, format_flow_map(entry.settings));
     std::istringstream comment(entry.comment);
     for (std::string text; std::getline(comment, text);) out += wrap_comment(text, "  #", "  #");
-    out += line.size() <= kDraftLineWidth && line.find('\n') == std::string::npos
+    out += line.size() <= kDraftLineWidth && !line.contains('\n')
                ? line + "\n"
                : fmt::format("  {}:\n{}", entry.name, format_block_settings(entry.settings));
   }

@@ -16,16 +16,15 @@ using Method = HaproxyHealthCheck::Method;
 using RolePassingCheck = HaproxyHealthCheck::RolePassingCheck;
 
 bool contains_any(const std::string& text, std::initializer_list<std::string_view> needles) {
-  return std::any_of(needles.begin(), needles.end(), [&](std::string_view needle) {
-    return text.find(needle) != std::string::npos;
-  });
+  return std::any_of(needles.begin(), needles.end(),
+                     [&](std::string_view needle) { return text.contains(needle); });
 }
 
 /// Converts to lower case, and removes blanks, quotes, backslashes, `*` and `+`.
 std::string normalize_for_matching(const std::string& text) {
   std::string out;
   for (const char c : text) {
-    if (std::string_view(" \t\\\"'*+").find(c) != std::string_view::npos) continue;
+    if (std::string_view(" \t\\\"'*+").contains(c)) continue;
     out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
   return out;
@@ -124,7 +123,7 @@ RolePassingCheck opposite_role(RolePassingCheck role) {
 RolePassingCheck role_implied_by_response(const std::string& text) {
   // Hex patterns: PostgreSQL's one-byte reply to `select pg_is_in_recovery()`, f (66) or t (74),
   // and MongoDB's field "ismaster" with the value true.
-  if (text.ends_with("0000000166") || text.find("69736d61737465720001") != std::string::npos) {
+  if (text.ends_with("0000000166") || text.contains("69736d61737465720001")) {
     return RolePassingCheck::primary;
   }
   if (text.ends_with("0000000174")) return RolePassingCheck::replicas;

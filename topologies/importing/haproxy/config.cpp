@@ -305,7 +305,7 @@ class HaproxyParser {
       if (line.size() > 1) parse_binds(line[1], section);
     } else if (keyword == "use_backend") {
       if (line.size() < 2) return true;
-      const bool is_computed = line[1].text.find("%[") != std::string::npos;
+      const bool is_computed = line[1].text.contains("%[");
       if (!is_computed && value_parser_.detect_template_placeholder(line[1])) return true;
       HaproxyProxySection::BackendRule rule{line[1], {}};
       for (std::size_t i = 2; i < line.size(); ++i) rule.condition.push_back(line[i].text);

@@ -47,9 +47,7 @@ struct HaproxyProxySection {
     std::vector<std::string> condition;
 
     /// True if the rule matches every request. A computed name ("%[…]") may match no backend.
-    bool matches_all_requests() const {
-      return condition.empty() && backend.text.find("%[") == std::string::npos;
-    }
+    bool matches_all_requests() const { return condition.empty() && !backend.text.contains("%["); }
   };
   std::vector<BackendRule> backend_rules;
   std::map<std::string, std::vector<std::string>> acls;  ///< the tokens of each ACL, by its name

@@ -61,9 +61,8 @@ bool is_multi_primary(const HaproxyProxySection& section,
   std::transform(names.begin(), names.end(), names.begin(), [](unsigned char c) {
     return static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
   });
-  return std::ranges::any_of(
-      std::initializer_list<const char*>{"galera", "pxc", "xtradb", "wsrep"},
-      [&](const char* word) { return names.find(word) != std::string::npos; });
+  return std::ranges::any_of(std::initializer_list<const char*>{"galera", "pxc", "xtradb", "wsrep"},
+                             [&](const char* word) { return names.contains(word); });
 }
 
 class HaproxyDraftBuilder {

@@ -40,7 +40,7 @@ bool is_ignored_directive(const std::string& keyword) {
 bool may_hold_secret(std::string_view text) {
   std::string lower(text);
   for (char& c : lower) c = static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
-  const auto has = [&](const char* word) { return lower.find(word) != std::string::npos; };
+  const auto has = [&](const char* word) { return lower.contains(word); };
   const bool has_credentials = has("@") && lower.find(':') < lower.rfind('@');
   return has_credentials ||
          std::ranges::any_of(

@@ -212,7 +212,7 @@ void HaproxyRouteFinder::follow_frontend(const HaproxyProxySection& section,
   if (uses_own_servers) follow_backend(section, traversal);
   for (std::size_t i = 0; i < section.backend_rules.size(); ++i) {
     const HaproxyProxySection::BackendRule& rule = section.backend_rules[i];
-    if (rule.backend.text.find("%[") != std::string::npos) {
+    if (rule.backend.text.contains("%[")) {
       follow_dynamic_backend_rule(rule, traversal);
       continue;
     }

@@ -56,7 +56,7 @@ void guess_purpose(const std::string& name, const std::string& command, Tracker&
     c = static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
     if (c < 'a' || c > 'z') c = ' ';
   }
-  const auto has = [&](const char* words) { return text.find(words) != std::string::npos; };
+  const auto has = [&](const char* words) { return text.contains(words); };
   tracker.mentions_haproxy = has("haproxy");
   tracker.stops_keepalived = has(" stop keepalived ") || has(" keepalived stop ") ||
                              has("kill keepalived ") || has(" killall keepalived ");

@@ -17,11 +17,9 @@ constexpr std::string_view kDigits = "0123456789";
 std::string printable_step(std::string_view text) {
   const auto is_plain = [](char c) {
     const auto byte = static_cast<unsigned char>(c);
-    return byte >= 0x80 || std::isalnum(byte) != 0 ||
-           std::string_view("_-./: ").find(c) != std::string_view::npos;
+    return byte >= 0x80 || std::isalnum(byte) != 0 || std::string_view("_-./: ").contains(c);
   };
-  if (text.size() <= kMaxStepLength && std::ranges::all_of(text, is_plain) &&
-      text.find("://") == std::string_view::npos)
+  if (text.size() <= kMaxStepLength && std::ranges::all_of(text, is_plain) && !text.contains("://"))
     return std::string(text);
   return fmt::format("key-{:08x}", stable_hash(text) >> 32);
 }

@@ -13,9 +13,7 @@ constexpr std::size_t kHeadLength = 4096;
 constexpr const char* kPlanHint =
     "run 'terraform plan -out tfplan', then 'terraform show -json tfplan > plan.json'";
 
-bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
 
 /// Returns the offset of the JSON, after any byte order mark. The wrapper of the GitHub action
 /// setup-terraform prints the command on a line before the output.

@@ -39,7 +39,7 @@ std::string short_name(const std::string& address) {
 
 /// Appends "-lb" or "-db", unless the name says so already.
 std::string with_suffix(const std::string& name, std::string_view suffix) {
-  return name.find(suffix) == std::string::npos ? fmt::format("{}-{}", name, suffix) : name;
+  return !name.contains(suffix) ? fmt::format("{}-{}", name, suffix) : name;
 }
 
 class UniqueNames {

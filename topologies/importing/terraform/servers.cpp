@@ -185,7 +185,7 @@ class ServerReader {
     for (const char* path : {"min_size", "desired_capacity", "health_check_type"})
       reading_.warn_if_unknown(group, path);
     // The default is EC2 (Amazon EC2 Auto Scaling User Guide, "Health checks").
-    set.obeys_load_balancer = group.text("health_check_type").find("ELB") != std::string::npos;
+    set.obeys_load_balancer = group.text("health_check_type").contains("ELB");
     set.placement =
         reading_.zones.place_in_subnets(references_.all(group, "vpc_zone_identifier", "aws_subnet"),
                                         stated_zones(group, "availability_zones"));

@@ -44,9 +44,9 @@ class ServiceFinder {
  private:
   /// True for a bastion host or a NAT instance, which runs no application.
   static bool is_network_helper(const Backend& backend) {
-    return backend.routes.empty() && (backend.address.find("bastion") != std::string::npos ||
-                                      backend.address.find("jump") != std::string::npos ||
-                                      contains(split_folded_words(backend.address), "nat"));
+    return backend.routes.empty() &&
+           (backend.address.contains("bastion") || backend.address.contains("jump") ||
+            contains(split_folded_words(backend.address), "nat"));
   }
 
   bool is_backend_named(const Backend& backend, const std::string& name) const {

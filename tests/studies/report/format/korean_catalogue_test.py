@@ -12,7 +12,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[4]
 FOLDERS = ("engine", "models", "topologies", "studies", "gui")
-ENGLISH_ONLY = ("studies/interfaces/cli/", "studies/records/", "studies/teaching/lesson/", "studies/interfaces/python/")
+ENGLISH_ONLY = ("studies/interfaces/", "studies/records/", "studies/teaching/lesson/")
 STRING = r'"(?:\\.|[^"\\\n])*"'
 TOKEN = re.compile(rf"""//[^\n]*|R"(\w*)\(.*?\)\1"|{STRING}(?:\s*{STRING})*|'\\?.'""", re.S)
 CALL = re.compile(

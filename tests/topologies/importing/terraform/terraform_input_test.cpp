@@ -79,8 +79,9 @@ TEST(TerraformInput, LocatesDamageWithoutQuotingIt) {
   const std::string invalid = error_of("{\"format_version\": \"1.0\",\n \"password\": s3cr3t}");
   EXPECT_TRUE(has(invalid, "invalid JSON at line 2, column 14"));
   EXPECT_FALSE(has(invalid, "s3cr3t"));
-  EXPECT_TRUE(
-      has(error_of(R"({"format_version": )" + std::string(100'000, '[')), "nested too deeply"));
+  const std::string deep = R"({"format_version": )" + std::string(100'000, '[');
+  EXPECT_TRUE(has(error_of(deep), "cut off"));
+  EXPECT_TRUE(has(error_of(deep + std::string(100'000, ']') + "}"), "nested too deeply"));
 }
 
 TEST(TerraformInput, RejectsAbsurdValues) {

@@ -80,9 +80,7 @@ void for_each_scalar(const YamlValue& value, const std::string& path, const Visi
 /// True for the characters of Kubernetes names and of placeholders such as ${APP}.
 bool is_printable_name(std::string_view name);
 
-inline bool has_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
-}
+inline bool has_text(std::string_view text, std::string_view part) { return text.contains(part); }
 
 inline bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
   return std::ranges::find(words, word) != words.end();

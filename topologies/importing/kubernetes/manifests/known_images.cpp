@@ -190,7 +190,7 @@ bool runs_data_store(const Workload& workload) {
 
 bool is_cache(const Workload& workload) {
   if (const auto& use = workload.corrections.data_use) return use == DataUse::cache;
-  return product_of(workload) == "memcached" || workload.name.find("cache") != std::string::npos;
+  return product_of(workload) == "memcached" || workload.name.contains("cache");
 }
 
 bool has_ephemeral_data(const Workload& workload) {
