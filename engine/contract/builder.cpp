@@ -19,6 +19,22 @@ Id next_id(const std::vector<T>& table) {
   return Id(static_cast<std::uint32_t>(table.size()));
 }
 
+/// Gives failure modes with equal times one `Distribution`. The samplers group modes by its
+/// address, so results would otherwise depend on whether a file writes the time once or for each
+/// component.
+void share_equal_distributions(Model& model) {
+  std::unordered_map<std::string, DistributionPtr> by_text;
+  std::unordered_map<DistributionPtr, DistributionPtr> shared;
+  for (const FailureMode& mode : model.failure_modes) {
+    for (const DistributionId id : {mode.lifetime, mode.repair_time}) {
+      DistributionPtr& own = model.distributions[index(id)];
+      DistributionPtr& first = shared[own];
+      if (!first) first = by_text.try_emplace(own->to_string(), own).first->second;
+      own = first;
+    }
+  }
+}
+
 /// Groups (key, item) pairs into one list per key, keeping their order.
 template <class T>
 JaggedArray<T> group_by_key(std::size_t key_count,
@@ -444,6 +460,7 @@ std::shared_ptr<const Model> ModelBuilder::build() {
         fmt::format("timer '{}' belongs to no reaction", m.timers[owned_timer_count_].name));
   }
   assign_unique_random_streams(m);
+  share_equal_distributions(m);
   for (std::size_t i = 0; i < m.restartable_components.size(); ++i) {
     m.components[index(m.restartable_components[i])].restart_source =
         EventSourceId(static_cast<std::uint32_t>(m.failure_modes.size() + i));

@@ -77,6 +77,7 @@ class ColumnRoleFinder {
       find_lifetime_column(looks_like_outage_log());
       if (reject_numeric_start_stop_columns()) return roles_;
     }
+    if (!roles_.lifetime && roles_.start_date) reject_ambiguous_lifetime_dates();
     check_delayed_entry_column();
     if (roles_.has_lifetimes()) {
       const auto counts = best_matching_columns(
@@ -183,6 +184,22 @@ class ColumnRoleFinder {
     if (roles_.removal_date == roles_.start_date) roles_.removal_date.reset();
     if (roles_.start_date && !roles_.failure_date && !roles_.removal_date)
       roles_.start_date.reset();
+  }
+
+  void reject_ambiguous_lifetime_dates() {
+    for (const ColumnRole role : {ColumnRole::start_date, ColumnRole::removal_date}) {
+      const auto found =
+          best_matching_columns(role, std::mem_fn(&CsvColumnProfile::is_mostly_dates));
+      const ColumnIndex used =
+          role == ColumnRole::start_date ? roles_.start_date : roles_.removal_date;
+      if (found.size() < 2 || found[0] != used) continue;
+      const CsvColumnProfile& other = columns_[found[1]];
+      diagnostics_.add_error(other.header_cell.span,
+                             Message("cannot tell whether a lifetime {} at '{}' or at '{}'",
+                                     role == ColumnRole::start_date ? "starts" : "ends",
+                                     columns_[found[0]].name, other.name),
+                             "delete the other column, or rename it to 'other'");
+    }
   }
 
   bool has_lifetime_column() const {

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 
-#include "topologies/document/document.hpp"
+#include <fmt/format.h>
 
 #include "models/mechanisms/hosting/hosting_keys.hpp"
+#include "topologies/document/document.hpp"
+#include "topologies/document/parts.hpp"
 
 namespace nines {
 namespace {
+
+constexpr double kReadErrorsOfHardDisks = 1e-15;  // data sheet of the Seagate Exos
 
 /// Returns a copy of the setting `key`, or a new setting if it is absent, that holds `value`.
 template <class Value>
@@ -55,7 +59,37 @@ ResolvedEntry to_resolved_entry(const Topology& topology, const TopologyComponen
   return map;
 }
 
+/// An expanded document names no `part`, so it must state a rate that comes from one.
+void add_read_errors_of_parts(const Topology& topology, const TopologyGroup& group,
+                              ResolvedEntry& map) {
+  if (!group.policy->is_disk_array || group.spec.read_errors) return;
+  const auto has_size = [&](std::size_t disk) {
+    return group.spec.disk_size_bytes || topology.components[disk].spec->disk_size_bytes;
+  };
+  const double rate = read_errors_per_bit(topology, group);
+  if (rate == kReadErrorsOfHardDisks || !std::ranges::all_of(group.component_members(), has_size))
+    return;
+  Setting& setting = map.derived_settings["read_errors"] =
+      copy_setting_with_value(*group.source, "read_errors", rate);
+  setting.source_text = fmt::format("{}", rate);
+  setting.key_span = group.source->at("members").key_span;
+}
+
 }  // namespace
+
+double read_errors_per_bit(const Topology& topology, const TopologyGroup& array) {
+  if (array.spec.read_errors) return *array.spec.read_errors;
+  double mean = 0.0;
+  double count = 0.0;
+  for (const std::size_t disk : array.component_members()) {
+    const auto& name = topology.components[disk].spec->part;
+    const PartsCatalogueEntry* const part = name ? find_catalogue_entry(name->name) : nullptr;
+    const double rate = part != nullptr ? part->read_errors_per_bit.value_or(kReadErrorsOfHardDisks)
+                                        : kReadErrorsOfHardDisks;
+    mean += (rate - mean) / ++count;  // exact if all rates are equal
+  }
+  return mean;
+}
 
 std::vector<ResolvedSection> sections_with_derived_keys(const Topology& topology) {
   ResolvedDocument document;
@@ -80,6 +114,7 @@ std::vector<ResolvedSection> sections_with_derived_keys(const Topology& topology
     std::vector<LocatedName> members;
     for (const ComponentOrGroupRef m : group.members_across_shards())
       members.push_back({topology.name_of(m), {}});
+    add_read_errors_of_parts(topology, group, *map);
     (map++)->derived_settings["members"] =
         copy_setting_with_value(*group.source, "members", std::move(members));
   }

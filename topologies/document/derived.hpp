@@ -6,6 +6,9 @@
 
 namespace nines {
 
+/// Returns the group's `read_errors`, or else the mean of the catalogue's rates for its disks.
+double read_errors_per_bit(const Topology& topology, const TopologyGroup& array);
+
 /// Returns the non-empty sections of the document, with the derived keys of each entry filled in.
 std::vector<ResolvedSection> sections_with_derived_keys(const Topology& topology);
 

@@ -149,8 +149,7 @@ StudyWithStore open_store_to_resume(const StudyOptions& options, const std::stri
 }
 
 /// Returns true if `loaded` is a revision of the study in the store at `path`, false if it is the
-/// same. Throws `StoreError` for an unrelated study, or if `--no-rare-events` or `--shard` does not
-/// match.
+/// same. Throws `StoreError` for an unrelated study, or if an option does not match.
 bool is_revision_of_stored_study(const StudyOptions& options, const std::string& path,
                                  const LoadedStudy& loaded) {
   const StoreShard shard = parse_shard_option(options.job_shard);
@@ -159,7 +158,11 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
     const Store store = Store::open(path, Store::Access::read);
     const LoadedStudy stored = load_stored_study(store);
     const StudyChange change = change_since(stored.texts, loaded);
-    if (change == StudyChange::topology) {
+    const Campaign& before = stored.study->campaign;
+    if (before.steady_state != loaded.study->campaign.steady_state) {
+      reason = fmt::format("\nit was started {} --steady-state",
+                           before.steady_state ? "with" : "without");
+    } else if (change == StudyChange::topology) {
       reason = fmt::format(
           "; it holds the results of a different study: the topology {} differs from the stored "
           "topology\n"
@@ -168,7 +171,8 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
     } else if (change != StudyChange::none) {
       if (shard == store.shard() && is_revision_of(loaded, stored)) return true;
       reason = "; it holds the results of a different study";
-    } else if (options.monte_carlo_only && samples_rare_events(stored.study->campaign.effort)) {
+      if (before.seed != loaded.study->campaign.seed) reason += ", with another seed";
+    } else if (options.monte_carlo_only && samples_rare_events(before.effort)) {
       reason = "\nit was started without --no-rare-events";
     } else if (!options.job_shard.empty() && shard != store.shard()) {
       reason = fmt::format("; it holds shard {} of {}", store.shard().number, store.shard().count);
@@ -235,7 +239,7 @@ std::optional<LoadedStudy> load_study_with_options(const StudyOptions& options) 
   if (const auto horizon_s = parse_horizon_option(options.horizon))
     settings.emplace_back("horizon", fmt::format("{}s", *horizon_s));
   if (const auto precision = parse_precision_option(options.precision))
-    settings.emplace_back("precision", fmt::format("{}", *precision));
+    settings.emplace_back("precision", fmt::format("{:.10g} %", 100.0 * *precision));
   if (!loaded || (settings.empty() && !options.steady_state && !options.monte_carlo_only))
     return loaded;
   StudySourceTexts texts = loaded->texts;

@@ -39,6 +39,7 @@ struct ObjectiveResult {
   std::optional<Estimate> share_of_windows_met = {};  ///< for an SLO with a window of `window_s`
   double window_s = 0.0;
   Verdict verdict = Verdict::not_shown;
+  bool counts_runs = false;  ///< `share_of_years_met` is of runs, because they have no years
 
   /// Returns the result of an objective that requires a share of the years or windows.
   static ObjectiveResult of_share(const ObjectiveEstimate& objective);

@@ -193,8 +193,10 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
   std::vector<ObjectiveResult> results;
   for (const MeasureBound& bound : settings.bounds) {
     results.push_back(worst_objective_result(bound, *design.system, estimates));
-    if (is_availability_bound(bound))
+    if (is_availability_bound(bound) &&
+        (years_of(design.campaign).are_several() || design.campaign.horizon_s == kYear_s)) {
       results.back().share_of_years_met = share_of_years_meeting_slos(design.campaign, summary);
+    }
   }
   using enum ObjectiveKind;
   for (const ObjectiveKind kind : {rto, rpo_writes, rpo_time, availability, requests}) {
@@ -207,6 +209,8 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
     if (worst == nullptr) continue;
     results.push_back(ObjectiveResult::of_share(*worst));
     results.back().verdict = verdict_on_kind(estimates, kind);
+    results.back().counts_runs =
+        !worst->years_per_run && !worst->window_s && design.campaign.horizon_s != kYear_s;
   }
   return results;
 }

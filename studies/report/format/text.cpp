@@ -15,6 +15,7 @@
 #include "engine/base/utf8.hpp"
 #include "models/declarations/units.hpp"
 #include "studies/simulation/estimate/estimates.hpp"
+#include "studies/sweeps/mpi_session.hpp"
 
 namespace nines::report {
 namespace {
@@ -74,7 +75,8 @@ bool wants_color(ColorChoice choice, int file_descriptor) {
   if (no_color != nullptr && *no_color != '\0') return false;
   const char* term = std::getenv("TERM");
   if (term != nullptr && std::string_view(term) == "dumb") return false;
-  return isatty(file_descriptor) != 0;
+  // mpirun gives each rank a terminal, even if its own output goes to a file.
+  return isatty(file_descriptor) != 0 && !is_mpi_job();
 }
 
 std::string format_count(std::uint64_t count, const std::string& noun) {

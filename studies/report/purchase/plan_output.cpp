@@ -80,7 +80,9 @@ bool has_availability_windows(const DesignAssessment& d) {
 std::string periods_text(const ObjectiveResult& o, double share) {
   const Localiser i18n(Language::english);
   return i18n.rounded_percent(share) + " of " +
-         (o.share_of_windows_met ? slo_windows_text(i18n, o.window_s) : "years");
+         (o.share_of_windows_met ? slo_windows_text(i18n, o.window_s)
+          : o.counts_runs        ? "runs"
+                                 : "years");
 }
 
 /// Returns the share of years that meet the availability objective, or nullopt if there is none.
@@ -369,8 +371,9 @@ std::pair<std::string, std::string> share_met_header_and_meaning(const Objective
   if (o.mean)
     return {"years within SLO", "share of simulated years that meet the availability objective"};
   const std::string name = objective_display_name(o.measure);
-  return {"years within " + name,
-          fmt::format("share of simulated years without a miss; {:.4g} % are required",
+  const std::string periods = o.counts_runs ? "runs" : "years";
+  return {periods + " within " + name,
+          fmt::format("share of simulated {} without a miss; {:.4g} % are required", periods,
                       100.0 * o.required_share)};
 }
 

@@ -9,6 +9,7 @@
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/study/incident_changes.hpp"
+#include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
@@ -305,8 +306,7 @@ std::string comparison_markdown(const Comparison& comparison,
         "The runs may have missed rare outages or losses, so the confidence intervals may be too "
         "narrow.\n\n";
   }
-  if (baseline.outcome.stop_reason != StopReason::run_limit)
-    out += "**Interrupted**: partial result.\n\n";
+  if (was_stopped_early(comparison)) out += "**Interrupted**: partial result.\n\n";
   const ImportSummary* const summary = latest_import_summary(origins);
   return out + fmt::format(
                    "<details><summary>{} of {}, seed {}{}</summary>\n\n{}"

@@ -227,11 +227,14 @@ Json comparison_json_header(const Campaign& campaign, std::uint64_t runs) {
   return json;
 }
 
-bool was_stopped_early(const Comparison& comparison) {
-  return comparison.designs.front().outcome.stop_reason != StopReason::run_limit;
-}
-
 }  // namespace
+
+bool was_stopped_early(const Comparison& comparison) {
+  return std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
+    return design.outcome.stop_reason == StopReason::interrupt ||
+           design.outcome.stop_reason == StopReason::time_limit;
+  });
+}
 
 const char* significance_text(const DesignDifference& d) {
   if (d.is_significant())
@@ -566,6 +569,11 @@ std::string comparison_text(const Comparison& comparison,
                   format_count(comparison.designs.size(), "design"), format_integer(runs),
                   format_period(campaign.horizon_s), campaign.seed, 100.0 * campaign.confidence));
   if (was_stopped_early(comparison)) out += style.bad("interrupted: partial result") + "\n";
+  const auto is_precise = [](const ComparedDesign& design) {
+    return design.outcome.stop_reason == StopReason::precision;
+  };
+  if (campaign.precision && !std::ranges::all_of(comparison.designs, is_precise))
+    out += style.warning("--precision was not reached") + "\n";
   out += "\n";
   std::vector<std::string> headers{"design", "service"};
   const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;

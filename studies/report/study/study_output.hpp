@@ -39,6 +39,8 @@ struct SkippedInvalidDesign {
   std::string name;
   std::string reason;
 };
+/// True if an interrupt or the time limit left a design with fewer runs than it needs.
+bool was_stopped_early(const Comparison& comparison);
 /// Returns a table of the designs, and a table of their differences from the first valid design.
 std::string comparison_text(const Comparison& comparison,
                             const std::vector<SkippedInvalidDesign>& skipped,

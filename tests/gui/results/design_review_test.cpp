@@ -230,7 +230,7 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     // The window has buttons instead of the YAML to write, and more room for caveats and incidents.
     const QStringList lines =
         unwrap_summary(nines.readAllStandardOutput())
-            .remove(QRegularExpression("\nIf  .*(\n\\S.*  +(none|.*of writes|all, .*|rarely))+|"
+            .remove(QRegularExpression("\nIf  .*(\n\\S.*  +(none|.*of writes|for good.*|rarely))+|"
                                        "\n +Set `.*|\nTo accept.*|\nNot modelled.*"))
             .split('\n', Qt::SkipEmptyParts);
     QStringList expected;

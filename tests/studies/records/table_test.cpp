@@ -286,6 +286,9 @@ TEST(LifetimeTable, MatchesColumnNamesByWholeWords) {
                        "holds the lifetimes"));
   EXPECT_TRUE(
       has_text(diagnostics_for("time_d,age_y,death\n10,70,1\n20,60,0\n"), "holds the lifetimes"));
+  EXPECT_TRUE(
+      has_text(diagnostics_for("purchased,installed,failed\n2019-01-01,2020-01-01,2021-01-01\n"),
+               "starts at 'purchased' or at 'installed'"));
   EXPECT_TRUE(has_text(diagnostics_for("age_d,age_h\n10,240\n20,480\n"), "add --time age_d or"));
   EXPECT_EQ(format_lifetimes_in_days("disk,age,installed,removed\na,7,2024-01-01,2024-01-11\n"),
             "10!");

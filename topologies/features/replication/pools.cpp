@@ -11,7 +11,7 @@
 #include "models/mechanisms/growth.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "models/policies/array_rules.hpp"
-#include "topologies/document/parts.hpp"
+#include "topologies/document/derived.hpp"
 #include "topologies/features/replication/stored_data.hpp"
 
 namespace nines {
@@ -239,14 +239,6 @@ std::set<std::size_t> switched_components(const Topology& topology) {
   return switched;
 }
 
-double read_errors_per_bit(const GroupSpec& group, const ComponentSpec& disk) {
-  constexpr double kOfHardDisks = 1e-15;  // data sheet of the Seagate Exos
-  const PartsCatalogueEntry* const part =
-      disk.part ? find_catalogue_entry(disk.part->name) : nullptr;
-  return group.read_errors.value_or(
-      part != nullptr ? part->read_errors_per_bit.value_or(kOfHardDisks) : kOfHardDisks);
-}
-
 std::vector<double> data_bytes_by_month(const Topology& topology, std::size_t g) {
   const DataOnStorage data(topology);
   std::vector<double> by_month;
@@ -359,11 +351,8 @@ void describe_disk_array(const Topology& topology, std::size_t g, System& system
   CompiledGroup& group = system.groups[g];
   group.is_disk_array = true;
   group.disk_sizes_bytes = disk_sizes_bytes(topology, declared);
-  for (std::size_t m = 0; m < group.disk_sizes_bytes.size(); ++m) {
-    group.read_errors_per_bit +=
-        read_errors_per_bit(declared.spec, *topology.components[declared.members[m].index].spec) /
-        static_cast<double>(declared.members.size());
-  }
+  if (!group.disk_sizes_bytes.empty())
+    group.read_errors_per_bit = read_errors_per_bit(topology, declared);
   const double months = topology.costs.asset_lifetime_s / kYear_s * 12.0;
   if (const double bytes = DataOnStorage(topology).bytes_on({true, g}, months / 2); bytes > 0)
     group.mean_fill = std::min(1.0, bytes / usable_bytes_of(topology, {true, g}));

@@ -16,6 +16,8 @@ import unittest
 
 NINES = os.path.abspath(sys.argv.pop(1))
 LIBRARY = pathlib.Path(__file__).parents[4] / "topologies/library"
+NAMES = sorted(path.stem for path in LIBRARY.glob("*.yaml"))
+IS_LONG = "NINES_LONG" in os.environ
 MPIRUN = ["mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "3"]
 COMMANDS = [["plan", "vm-cluster", "-o", "chosen.yaml", "--force"],
             ["compare", "active-standby", "checkout"],
@@ -34,8 +36,7 @@ class OneDriver(unittest.TestCase):
         return done.stdout
 
     def test_run_study_and_compare_give_equal_figures(self):
-        names = sorted(path.stem for path in LIBRARY.glob("*.yaml"))
-        for name in names if os.environ.get("NINES_LONG") else ["checkout", "active-standby"]:
+        for name in NAMES if IS_LONG else ["checkout", "active-standby"]:
             with self.subTest(name):
                 run = json.loads(self.output("run", name, "--json", "--seed=3"))
                 (self.folder / f"{name}.yaml").write_text(f"nines-study: 1\ntopology: {name}\n")
@@ -54,6 +55,32 @@ class OneDriver(unittest.TestCase):
                                 expected = figures[measure][part]
                                 self.assertAlmostEqual(rows[service, measure][part], expected,
                                                        delta=1e-9 * (expected or 0))
+
+    def test_the_expanded_topology_gives_equal_figures(self):
+        """MPI ranks simulate it in place of the original."""
+        for name in NAMES if IS_LONG else ["proxmox-ceph", "vm-cluster-san"]:
+            with self.subTest(name):
+                (self.folder / "expanded.yaml").write_text(self.output("validate", "--write", name))
+                self.assertEqual(self.output("run", "expanded.yaml", "--csv"),
+                                 self.output("run", name, "--csv"))
+
+    def test_a_study_takes_the_options_and_keeps_them_apart(self):
+        (self.folder / "s.yaml").write_text("nines-study: 1\ntopology: active-standby\n")
+        self.output("study", "run", "s.yaml", "--precision=5%", "--horizon=30d")
+        study = json.loads(self.output("study", "export", "s.db", "--json"))
+        self.assertEqual(study["designs"][0]["stopped_by"], "precision")
+        self.assertEqual(study["horizon_s"], 30 * 86400)
+        with self.assertRaisesRegex(AssertionError, "started without --steady-state"):
+            self.output("study", "run", "s.yaml", "--precision=5%", "--horizon=30d",
+                        "--steady-state")
+
+    def test_a_comparison_says_whether_it_reached_the_precision(self):
+        command = "compare", "active-standby", "active-active"
+        self.assertNotRegex(self.output(*command, "--precision=5%"), "interrupted|not reached")
+        self.assertIn("not reached", self.output(*command, "--precision=1%", "--runs=1280"))
+
+    def test_a_plan_does_not_call_shorter_runs_years(self):
+        self.assertNotIn("years within", self.output("plan", "cheapest-web-shop", "--horizon=30d"))
 
     def test_a_killed_command_resumes_to_the_same_bytes(self):
         for command in COMMANDS:
