@@ -146,7 +146,7 @@ std::vector<NamedEstimate> rows_to_store(const DesignCache& designs, const Desig
   if (designs.size() <= kMaxDesignsForRareCauseCheck &&
       should_check_for_rare_causes(*compiled.system, compiled.campaign, result.outcome()))
     check.emplace(result.outcome()).rare_event_sampling = RareEventSampling::nothing_to_force;
-  return flatten_assessment(result.assessment(EstimateDetail::all, std::move(check)));
+  return flatten_assessment(result.assessment(EstimateDetail::all, check));
 }
 
 std::vector<NamedEstimate> rows_to_export(const Study& study, const EstimatedDesign& design) {

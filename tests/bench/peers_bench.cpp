@@ -143,7 +143,7 @@ void time_to_answer(benchmark::State& state, const std::string& yaml, const char
       relative_half_width(estimates_for_measure(plain, measure).at(0).value_or(Estimate{}));
   const double peer_years = simulated_years(batch) * std::pow(width / kPrecision, 2);
   Campaign precise = batch;
-  precise.sampling = Effort::thorough;
+  precise.effort = Effort::thorough;
   precise.runs = kMaxRuns;
   precise.precision = kPrecision;
   precise.precision_measure = measure;

@@ -69,7 +69,10 @@ void add_read_errors_of_parts(const Topology& topology, const TopologyGroup& gro
   const double rate = read_errors_per_bit(topology, group);
   if (rate == kReadErrorsOfHardDisks || !std::ranges::all_of(group.component_members(), has_size))
     return;
-  Setting& setting = map.derived_settings["read_errors"] =
+  // Not a derived setting, so that it is hashed like one that the file states.
+  const auto settings = std::make_shared<Settings>(*map.settings);
+  map.settings = settings;
+  Setting& setting = settings->values["read_errors"] =
       copy_setting_with_value(*group.source, "read_errors", rate);
   setting.source_text = fmt::format("{}", rate);
   setting.key_span = group.source->at("members").key_span;
