@@ -71,7 +71,7 @@ std::vector<BlockResult> RankWorker::simulate(const RankJob& job,
       }
     }
     design_ = known.front().second;
-    // Rank 0 may have compiled the design anew, and then knows none of its response times.
+    // If rank 0 has recompiled the design, it has lost the response times sent earlier.
     simulator_.resend_response_times();
   }
   if (job.block_count == 0) return {};

@@ -10,7 +10,7 @@ namespace nines {
 void start_study_design(DesignDriver& driver);
 
 /// Starts `driver`, and gives it the stored blocks of `design`. Returns true if the design is
-/// finished. One that another version finished is, even if this version would simulate more.
+/// finished. A design that another version marked as finished gets no further runs.
 bool resume_study_design(DesignDriver& driver, const Store& store, std::uint32_t design);
 
 }  // namespace nines

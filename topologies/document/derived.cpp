@@ -69,7 +69,7 @@ void add_read_errors_of_parts(const Topology& topology, const TopologyGroup& gro
   const double rate = read_errors_per_bit(topology, group);
   if (rate == kReadErrorsOfHardDisks || !std::ranges::all_of(group.component_members(), has_size))
     return;
-  // Not a derived setting, so that it is hashed like one that the file states.
+  // `derived_settings` are hashed first, so using them would change the expanded file's hash.
   const auto settings = std::make_shared<Settings>(*map.settings);
   map.settings = settings;
   Setting& setting = settings->values["read_errors"] =

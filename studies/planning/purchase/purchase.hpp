@@ -87,7 +87,7 @@ struct CandidateDesign {
   std::vector<FactorSetting> factor_settings = {};
   std::shared_ptr<const CompiledDesign> compiled = {};  ///< null if the design has no runs
   double cpu_per_run_s = 0.0;                           ///< estimated
-  bool is_leading = false;            ///< the best design, or one that is paired with it
+  bool is_leading = false;            ///< the best design, or one compared with it run by run
   Estimate downtime_per_year_s = {};  ///< see `reported_downtime_s`
   LifetimeCosts costs = {};
   // The three `vs_best` estimates are this design's value minus the best design's.

@@ -89,8 +89,8 @@ class DesignDriver {
   const std::optional<RunsSummary>& paired_runs() const { return paired_runs_; }
   /// Null until all of `paired_runs` have been repeated.
   const RunsSummary* typical_runs() const;
-  /// `assumed_check` stands in for a check for rare causes. Throws `InvalidDesignError` for a
-  /// design that could not be solved.
+  /// If no check for rare causes has run, uses `assumed_check` as its result. Throws
+  /// `InvalidDesignError` for a design that could not be solved.
   Assessment assessment(EstimateDetail detail = EstimateDetail::all,
                         const std::optional<CampaignOutcome>& assumed_check = {}) const;
 
