@@ -269,7 +269,8 @@ bool PlanScheduler::clearly_costs_more(DesignState& a, DesignState& b,
     return difference.sum >=
            critical_value * std::sqrt(difference.term_variance * difference.term_count);
   }
-  return cpu_time_s_ > kQuickPlanCpuTime_s && a.mean_cost_per_year > b.mean_cost_per_year &&
+  // While the plan is still quick, a clear choice gets more runs instead.
+  return cpu_time_s_ > kDesignCpuBudget_s / 2 && a.mean_cost_per_year > b.mean_cost_per_year &&
          a.cost_interval(0.5 * error).low > b.cost_interval(0.5 * error).high;
 }
 

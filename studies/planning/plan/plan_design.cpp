@@ -38,7 +38,7 @@ void PlanScheduler::DesignState::request_blocks_up_to(std::uint32_t total) {
 
 void PlanScheduler::DesignState::request_rare_event_check(std::uint32_t min_blocks) {
   if (!result->has_requested_rare_events())
-    result->request_rare_event_blocks(min_blocks, kRareCauseCoverageCpuBudget_s);
+    result->request_rare_event_blocks(min_blocks, kCommandCpuBudget_s);
 }
 
 void PlanScheduler::DesignState::use_rare_event_sampling() {

@@ -92,7 +92,7 @@ class ChoiceSensitivityAnalyser {
   bool may_test(const InputAssumption& assumption) const {
     return !options_.workers.is_interrupted() &&
            cpu_time_spent_s_ <
-               (assumption.is_negligible ? kCpuBudgetForAllInputs_s : kTotalTrialCpuBudget_s);
+               (assumption.is_negligible ? kDesignCpuBudget_s / 2 : kCommandCpuBudget_s);
   }
 
   /// Repeats the design selection with one input lowered and raised. `topology` has that input.
@@ -188,7 +188,7 @@ class ChoiceSensitivityAnalyser {
 std::uint64_t max_runs_per_trial(const PurchaseAnalysis& purchase) {
   const auto plan_runs = static_cast<double>(purchase.plan_run_count);
   const double affordable_runs =
-      kCpuBudgetPerTrial_s * plan_runs / std::max(1e-6, purchase.plan_cpu_time_s);
+      kDesignCpuBudget_s * plan_runs / std::max(1e-6, purchase.plan_cpu_time_s);
   return std::min(purchase.plan_settings.max_runs_per_design,
                   static_cast<std::uint64_t>(std::max({1280.0, plan_runs, affordable_runs})));
 }

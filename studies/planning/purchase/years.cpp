@@ -98,7 +98,7 @@ class YearForecastSimulator {
   /// Returns how many runs fit the CPU budget if each lasts `horizon_multiple` times the horizon.
   std::uint64_t runs_within_budget(double horizon_multiple) const {
     const auto max_runs = static_cast<double>(purchase_.plan_settings.max_runs_per_design);
-    return runs_within_cpu_budget(kYearForecastCpuBudget_s, cpu_time_per_run_s_ * horizon_multiple,
+    return runs_within_cpu_budget(kDesignCpuBudget_s / 2, cpu_time_per_run_s_ * horizon_multiple,
                                   std::min(kMaxForecastRuns, max_runs));
   }
 

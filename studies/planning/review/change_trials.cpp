@@ -20,7 +20,7 @@ namespace nines {
 namespace {
 
 constexpr std::uint64_t kReviewPilotRuns = 8;
-// The budget grows, up to `kLargeReviewCpuBudget_s`, until each variant can get this many runs.
+// The budget grows, up to `kCommandCpuBudget_s`, until each variant can get this many runs.
 constexpr double kWantedRunsOfLargeVariant = 96.0;
 constexpr double kMaxCpuPerReplication_s = 0.003;
 constexpr double kFirstReplications = 32.0;
@@ -67,7 +67,7 @@ ChangeTrials::ChangeTrials(const ImportResult& imported, const ReviewOptions& op
   const auto count =
       static_cast<double>(1 + imported.candidate_changes.size() + imported.data_changes.size());
   budget_s_ = options.effort * std::clamp(kWantedRunsOfLargeVariant * count * run_s,
-                                          kReviewCpuBudget_s, kLargeReviewCpuBudget_s);
+                                          kSlowDesignCpuBudget_s, kCommandCpuBudget_s);
   // All variants get rare-event sampling or none does, so that their figures are comparable.
   cpu_to_plan_s_ = kCpuToPlanRareEvents_s + kRunsAsCostlyAsPlanning * run_s;
   campaign.effort =
@@ -189,7 +189,7 @@ void ChangeTrials::extend(const std::set<VariantId>& ids, std::uint64_t total_ru
     DesignDriver& driver = *variants_[id].driver;
     driver.request_plain_runs(total_runs);
     if (samples_rare_events(campaign_.effort) && !driver.has_requested_rare_events())
-      driver.request_rare_event_blocks(kFirstRareEventBlocks, kRareEventCpuBudget_s);
+      driver.request_rare_event_blocks(kFirstRareEventBlocks, kDesignCpuBudget_s);
   }
   simulate(ids);
 }

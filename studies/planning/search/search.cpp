@@ -93,7 +93,7 @@ class DesignSearch {
   /// Returns the designs that may be the best for `goal`; see `contenders`.
   SearchNodes search(SearchGoal goal) {
     goal_ = goal;
-    cpu_limit_s_ = cpu_s_ + (goal == SearchGoal::cheapest ? 1.0 : 0.5) * kSearchCpuBudget_s;
+    cpu_limit_s_ = cpu_s_ + (goal == SearchGoal::cheapest ? 1.0 : 0.5) * kCommandCpuBudget_s;
     SearchNodes starts = try_moves(today_, {SearchMove{}});
     if (starts.empty()) return {};
     if (const std::optional<DesignSize> size = space_.sizes().at(0)) {
@@ -117,7 +117,7 @@ class DesignSearch {
 
   /// If some design so far is shown to meet the objectives, requires that of all from now on.
   bool require_shown_objectives() {
-    const double limit_s = cpu_s_ + kSearchPatience_s;
+    const double limit_s = cpu_s_ + kDesignCpuBudget_s;
     SearchNodes nodes = all_nodes();
     std::stable_partition(nodes.begin(), nodes.end(),
                           [](const SearchNode* node) { return node->is_precise(); });
@@ -421,7 +421,8 @@ class DesignSearch {
       return std::log1p(node->score.cost.value) +
              kExplorationViolationWeight * (node->score.violation.value + goal_violation(*node));
     };
-    for (double improved_at_s = cpu_s_; has_time() && cpu_s_ < improved_at_s + kSearchPatience_s;) {
+    for (double improved_at_s = cpu_s_;
+         has_time() && cpu_s_ < improved_at_s + kDesignCpuBudget_s;) {
       SearchNodes open = all_nodes();
       std::erase_if(open, [&](const SearchNode* node) { return explored.contains(node); });
       if (open.empty()) return;

@@ -92,7 +92,7 @@ class SingleEventSampler {
         fork_us_(3.0 + 0.03 * static_cast<double>(model_.event_source_count())),
         rng_state_(campaign.seed) {
     const Objectives& objectives = campaign.measure_options.objectives;
-    max_cpu_s_ = objectives.has_rto_or_rpo() ? kMaxJudgedEventTrialsCpu_s : kMaxEventTrialsCpu_s;
+    max_cpu_s_ = objectives.has_rto_or_rpo() ? kSlowDesignCpuBudget_s : kStageCpuBudget_s;
     for (std::size_t s = 0; s < system.services.size(); ++s) {
       if (!system.services[s].parent_service_index)
         rto_s_by_service_[s] = objectives.for_service(system.services[s].name).rto_s;
@@ -102,8 +102,8 @@ class SingleEventSampler {
   }
 
   SingleEvents sample(EventTrialEffort effort) {
-    const double budget_s = effort == EventTrialEffort::for_table ? kEventTrialsCpuBudget_s
-                                                                  : kBriefEventTrialsCpuBudget_s;
+    // Without a table to fill, the design is usually one of many.
+    const double budget_s = kCaveatCpuBudget_s / (effort == EventTrialEffort::for_table ? 1 : 10);
     const bool is_judged = effort != EventTrialEffort::for_screening &&
                            campaign_.measure_options.objectives.has_rto_or_rpo();
     // A run gets as many moments as keep its own cost below that of its trials.
@@ -119,10 +119,10 @@ class SingleEventSampler {
            (moments_ < min_moments || (moments_ < kMaxTrialsOfEvent && cpu_s() < budget_s)))
       simulate_run();
     while (!must_stop() && moments_ < moments_to_try_each_component() &&
-           cpu_s() < kMaxEventTrialsCpu_s)
+           cpu_s() < kStageCpuBudget_s)
       simulate_run();
     SingleEvents result{rows(), {}, moments_ >= min_moments};
-    while (is_judged && !must_stop() && cpu_s() < kOpenVerdictCpuBudget_s &&
+    while (is_judged && !must_stop() && cpu_s() < kDesignCpuBudget_s / 2 &&
            has_open_verdict(result)) {
       for (const std::size_t so_far = moments_; moments_ < 2 * so_far && !must_stop();)
         simulate_run();

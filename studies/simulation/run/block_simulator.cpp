@@ -88,7 +88,7 @@ BlockResult LocalSimulator::simulate_rare_event_block(DesignWorkers& workers, st
     if (!branches || !branches->plan) return result;
     workers.rare_events = make_branch_worker(
         *design.system, design.campaign, design.warm_up, branches->plan,
-        may_give_up_rare_events(design.campaign) ? kMaxDefaultBlockCpu_s : kNever);
+        may_give_up_rare_events(design.campaign) ? kSlowDesignCpuBudget_s : kNever);
   }
   result.parsed_summary = summary_of(workers.rare_events->simulate_block(
       (block - kFirstRareEventBlock) * kRunsPerBlock, kRunsPerBlock, cancelled));

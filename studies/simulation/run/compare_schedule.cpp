@@ -67,8 +67,8 @@ class ComparisonSchedule {
           compiled.emplace_back(compile_compared_design(design, campaign));
       runs_per_block = std::min(runs_per_block, added.layout.runs_per_block);
       // Leave room for replications in which the designs do not differ.
-      has_few_runs |= 2 * kMinBlocksForPairedInterval * kRunsPerBlock * added.cpu_per_run_s >
-                      kInitialPlainCpuBudget_s;
+      has_few_runs |=
+          2 * kMinBlocksForPairedInterval * kRunsPerBlock * added.cpu_per_run_s > kStageCpuBudget_s;
     }
     for (CompiledDesign& design : compiled) {
       if (has_few_runs) design.layout.runs_per_block = runs_per_block;
@@ -193,7 +193,7 @@ class ComparisonSchedule {
         campaign_.effort != Effort::standard)
       return false;
     for (DesignDriver& driver : drivers_) {
-      const double affordable_runs = kInitialPlainCpuBudget_s / driver.design().cpu_per_run_s;
+      const double affordable_runs = kStageCpuBudget_s / driver.design().cpu_per_run_s;
       driver.allow_for_rare_causes();
       driver.request_plain_runs(
           affordable_runs >= static_cast<double>(campaign_.runs)
@@ -243,7 +243,7 @@ class ComparisonSchedule {
       rare_s += rare_event_cpu_s(outcome);
     }
     const bool doubles_plain_runs = rare_s == 0 || plain_s <= rare_s;
-    if (plain_s + rare_s + (doubles_plain_runs ? plain_s : rare_s) > kRegressionCheckCpuBudget_s)
+    if (plain_s + rare_s + (doubles_plain_runs ? plain_s : rare_s) > kCommandCpuBudget_s)
       return false;
     // Runs are paired, so the design with the fewest decides how many there are to be.
     std::uint64_t runs = kMaxRuns;

@@ -38,12 +38,12 @@ double probe_cpu_per_run_s(const System& system, const Campaign& campaign) {
 /// Depends on the cost of a run and not on the variance, because stopping at a variance that is low
 /// by chance would narrow the interval.
 std::uint64_t affordable_runs(const Campaign& campaign, double cpu_per_run_s) {
+  constexpr double kPlainBudget_s = kDesignCpuBudget_s / 2;  // the rest is for rare events
   // A verdict needs `kRunsPerBlock` runs, so it is worth a longer wait.
   const double budget_s =
-      campaign.measure_options.objectives.any_set() ? kMaxDefaultPlainCpu_s : kFirstRunsCpuBudget_s;
+      campaign.measure_options.objectives.any_set() ? 2 * kSlowDesignCpuBudget_s : kPlainBudget_s;
   if (kRunsPerBlock * cpu_per_run_s < budget_s) return campaign.runs;
-  return std::max(kMinAffordableRuns,
-                  static_cast<std::uint64_t>(kFirstRunsCpuBudget_s / cpu_per_run_s));
+  return std::max(kMinAffordableRuns, static_cast<std::uint64_t>(kPlainBudget_s / cpu_per_run_s));
 }
 
 std::uint32_t choose_runs_per_block(const CompiledDesign& design) {
@@ -158,8 +158,9 @@ std::optional<CompiledDesign::PlannedBranches> planned_branches(
       findings = similar->failure_sets.get(search).value_or(nullptr);
     }
     const auto plan = plan_branches_within(
-        may_give_up_rare_events(design.campaign) ? kMaxDefaultPilotCpu_s : kNever, *design.system,
-        design.campaign, design.warm_up, design.topology.get(), cancelled, findings.get());
+        may_give_up_rare_events(design.campaign) ? kSlowDesignCpuBudget_s / 2 : kNever,
+        *design.system, design.campaign, design.warm_up, design.topology.get(), cancelled,
+        findings.get());
     return unless_cancelled(CompiledDesign::PlannedBranches{plan.value_or(nullptr), !plan});
   });
 }

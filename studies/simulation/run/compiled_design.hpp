@@ -58,7 +58,7 @@ struct RunLayout {
 /// The first plain runs are repeated with typical values, up to the first of these limits.
 struct PairingLimit {
   std::uint64_t runs = 2'500;
-  double cpu_s = kTypicalRunsCpuBudget_s;
+  double cpu_s = kStageCpuBudget_s / 4;
 };
 
 struct CompiledDesign;

@@ -56,7 +56,7 @@ void DesignDriver::follow_stopping_rules() {
     if (samples_rare_events(campaign.effort) && campaign.rare_event_blocks == 0 &&
         !has_requested_rare_events())
       allow_for_rare_causes();
-    if (design_->cpu_per_run_s >= kMaxCpuPerSampledRun_s &&
+    if (kRunsPerBlock * design_->cpu_per_run_s >= kSlowDesignCpuBudget_s &&
         design_->layout.planned_runs < campaign.runs)
       outcome_.rare_event_sampling = RareEventSampling::too_costly;
   }
@@ -140,8 +140,7 @@ void DesignDriver::request_next_blocks() {
   if (std::exchange(wants_check_, false) &&
       should_check_for_rare_causes(*design_->system, design_->campaign, outcome_)) {
     check_ = outcome_;
-    coverage_cpu_s_ =
-        std::max(kMinRareCauseCpuBudget_s, estimated_cpu_s(*design_->system, summary()));
+    coverage_cpu_s_ = std::max(kStageCpuBudget_s, estimated_cpu_s(*design_->system, summary()));
     rare_events_.requested = 1;
   }
 }

@@ -9,6 +9,7 @@
 namespace nines {
 namespace {
 
+constexpr double kLifetimeRunsBudget_s = kDesignCpuBudget_s / 4;
 constexpr double kHorizonGrowth = 16.0;
 constexpr double kLongestLife_s = 1e12 * kYear_s;
 
@@ -39,7 +40,7 @@ void add_lifetime_runs(const System& system, const Campaign& campaign, Assessmen
   const auto add_runs = [&](double horizon_s, double pilot_cpu_s) {
     Campaign lives = pilot;
     lives.horizon_s = horizon_s;
-    lives.runs *= 1 + static_cast<std::uint64_t>(kLifetimeRunsCpuBudget_s / pilot_cpu_s);
+    lives.runs *= 1 + static_cast<std::uint64_t>(kLifetimeRunsBudget_s / pilot_cpu_s);
     const CampaignOutcome outcome = run_campaign(system, lives);
     if (outcome.stop_reason == StopReason::run_limit)
       add_lifetimes(system, lives, outcome.summary, campaign.horizon_s, assessment);
@@ -48,7 +49,7 @@ void add_lifetime_runs(const System& system, const Campaign& campaign, Assessmen
   for (; pilot.horizon_s < kLongestLife_s; pilot.horizon_s *= kHorizonGrowth) {
     const CampaignOutcome outcome = run_campaign(system, pilot);
     const double cpu_s = estimated_cpu_s(system, outcome.summary);
-    if (outcome.stop_reason != StopReason::run_limit || cpu_s > kLifetimeRunsCpuBudget_s) return;
+    if (outcome.stop_reason != StopReason::run_limit || cpu_s > kLifetimeRunsBudget_s) return;
     if (pilot.horizon_s == campaign.horizon_s) add_runs(campaign.horizon_s, cpu_s);
     if (has_outage_in_every_run(outcome.summary, assessment))
       return add_runs(pilot.horizon_s * kHorizonGrowth * kHorizonGrowth, cpu_s);

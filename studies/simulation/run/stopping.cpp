@@ -25,6 +25,8 @@ constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precisio
 // With a lower effective sample size, one more run may outweigh all others.
 constexpr double kMinEffectiveRuns = 100.0;
 constexpr double kFinePrecision = 0.05;  // relative half-width
+// A shorter sample of rare events may look precise only because it has met few causes.
+constexpr double kMinRareEventCpu_s = 0.08;
 
 bool is_estimated_by_rare_event_sampling(const std::string& measure) {
   constexpr std::array kKeys{"unavailability", "downtime_per_year_s", "outages_per_year",
@@ -154,15 +156,16 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
 bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
                                  Estimates estimates) {
   const double spent_s = rare_event_cpu_s(outcome);
-  if (spent_s < kRareEventCpuBudget_s && do_estimators_disagree(estimates)) return false;
+  // By then, the sample shows whether the whole budget would bring the precision.
+  const bool can_foresee = spent_s >= kSlowDesignCpuBudget_s / 4;
+  if (!can_foresee && do_estimators_disagree(estimates)) return false;
   drop_never_down_services(system, estimates);
-  if (spent_s < kFinePrecisionCpuBudget_s) {
+  if (spent_s < kStageCpuBudget_s / 2) {
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
     if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
   }
   const double growth = required_sample_growth_factor(estimates, kDefaultPrecision);
-  return growth <= 1.0 ||
-         (spent_s >= kRareEventCpuBudget_s && growth * spent_s > kExtendedRareEventCpuBudget_s);
+  return growth <= 1.0 || (can_foresee && growth * spent_s > kSlowDesignCpuBudget_s);
 }
 
 /// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An
@@ -197,13 +200,13 @@ bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
                                  const RunsSummary& summary) {
   return summary.runs >=
              (campaign.effort == Effort::sweep ? kFewInitialPlainRuns : kMaxInitialPlainRuns) ||
-         estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
+         estimated_cpu_s(system, summary) >= kStageCpuBudget_s;
 }
 
 /// True if the plain runs have used up their CPU budget, and each downtime is known to 5 %.
 bool are_only_minor_outages_imprecise(const System& system, const Campaign& campaign,
                                       const RunsSummary& summary) {
-  if (estimated_cpu_s(system, summary) < kInitialPlainCpuBudget_s) return false;
+  if (estimated_cpu_s(system, summary) < kStageCpuBudget_s) return false;
   const Estimates estimates = interim_estimates(system, campaign, summary);
   return std::ranges::all_of(estimates.services, [](const ServiceEstimates& s) {
     return relative_half_width(s.downtime_per_year_s) <= kFinePrecision;
@@ -231,7 +234,7 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
   const Estimates estimates = interim_estimates(system, campaign, outcome);
   const double loss_precision = std::max(
       kDefaultPrecision, campaign.effort == Effort::sweep ? campaign.precision.value_or(0.0) : 0.0);
-  if (spent_s < kLossPrecisionCpuBudget_s &&
+  if (spent_s < kStageCpuBudget_s &&
       !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates,
                                               loss_precision))
     return NextSampler::rare_events;
@@ -254,16 +257,16 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
 NextSampler choose_sampler_for_verdicts(const System& system, const Campaign& campaign,
                                         const CampaignOutcome& outcome) {
   if (!campaign.measure_options.objectives.any_set()) return NextSampler::none;
+  constexpr double kBudgetPerSampler_s = kDesignCpuBudget_s / 2;
   const double plain_s = estimated_cpu_s(system, outcome.summary);
   const double rare_s = outcome.rare_event_summary ? rare_event_cpu_s(outcome) : kNever;
   for (const ObjectiveEstimate& o : interim_estimates(system, campaign, outcome).objectives) {
     const VerdictReason reason = judge_runs(o);
     if (verdict_for(reason) != Verdict::not_shown || o.has_assumed_outage_length) continue;
     // Either sampler may be the one that narrows a mean, so they get equal time.
-    if (reason == VerdictReason::mean_undecided &&
-        rare_s < std::min(plain_s, kOpenVerdictCpuBudget_s))
+    if (reason == VerdictReason::mean_undecided && rare_s < std::min(plain_s, kBudgetPerSampler_s))
       return NextSampler::rare_events;
-    if (plain_s < kOpenVerdictCpuBudget_s && 2 * outcome.summary.runs <= kMaxRuns)
+    if (plain_s < kBudgetPerSampler_s && 2 * outcome.summary.runs <= kMaxRuns)
       return NextSampler::plain;
   }
   return NextSampler::none;
@@ -336,9 +339,9 @@ class StepChooser {
     }
     // Skip the looks at which the budget would be far from used up, so that no worker waits.
     constexpr std::uint64_t kMaxInitialBlocks = kMaxInitialPlainRuns / kRunsPerBlock;
-    const double safe_blocks = std::min(
-        0.5 * kInitialPlainCpuBudget_s / plain_cpu_s() * static_cast<double>(full_blocks()),
-        static_cast<double>(kMaxInitialBlocks));
+    const double safe_blocks =
+        std::min(0.5 * kStageCpuBudget_s / plain_cpu_s() * static_cast<double>(full_blocks()),
+                 static_cast<double>(kMaxInitialBlocks));
     std::uint64_t blocks = next_precision_check_block(full_blocks());
     while (static_cast<double>(next_precision_check_block(blocks)) <= safe_blocks)
       blocks = next_precision_check_block(blocks);
@@ -375,13 +378,13 @@ class StepChooser {
   SamplingStep step_to_default_precision() const {
     if (has_default_precision()) return stop(false);
     const bool is_too_slow =
-        is_limited_to_seconds(campaign_.effort) && plain_cpu_s() >= kMaxDefaultPlainCpu_s;
+        is_limited_to_seconds(campaign_.effort) && plain_cpu_s() >= kSlowDesignCpuBudget_s;
     if (!has_planned_runs() && !is_too_slow) return more_plain_runs();
     const auto runs = static_cast<double>(outcome_.summary.runs);
     const double needed = std::max(
         1.5 * runs,
         runs_for_default_precision(system_, campaign_, outcome_.summary, design_.topology.get()));
-    if (!(needed / runs * plain_cpu_s() <= kMaxPlainCpu_s)) return stop(false);
+    if (!(needed / runs * plain_cpu_s() <= kDesignCpuBudget_s)) return stop(false);
     return {NextSampler::plain, next_precision_check_block(full_blocks()) * kRunsPerBlock};
   }
 
@@ -457,7 +460,7 @@ bool allows_rare_cause_check(const Campaign& campaign) {
 bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
                                   const CampaignOutcome& outcome) {
   const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
-                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
+                        estimated_cpu_s(system, outcome.summary) < kStageCpuBudget_s;
   return allows_rare_cause_check(campaign) && outcome.stop_reason != StopReason::interrupt &&
          !is_quick && has_seen_downtime_or_loss(outcome.summary);
 }

@@ -33,7 +33,7 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
 
 /// True if rare-event sampling has not covered all rare causes, and has used under `max_cpu_s`.
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome,
-                                      double max_cpu_s = kRareCauseCoverageCpuBudget_s);
+                                      double max_cpu_s = kCommandCpuBudget_s);
 
 /// After fewer runs, and quick ones, the check for rare causes would take many times as long.
 inline constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;

@@ -91,7 +91,7 @@ class InputInfluence::Planner {
         ids.push_back(trials_.add({{input.offset, text}}, input.dimension));
     }
     const double least_s = trials_.cpu_per_batch_s() + trials_.cpu_per_load_s();
-    if (static_cast<double>(ids.size()) * least_s > kMaxInfluenceCpu_s) return false;
+    if (static_cast<double>(ids.size()) * least_s > kCommandCpuBudget_s) return false;
     if (progress) progress(kBudgetShareOfChecks);
     if (!trials_.extend(ids, affordable_batches(ids.size(), kBudgetShareOfFirstTrials)))
       return false;
@@ -195,7 +195,7 @@ std::optional<InputInfluence> InputInfluence::measure(
   }
   InputTrials trials(loaded, campaign, nominal, trim, measures);
   Planner planner(influence, trials,
-                  std::max(kMinInfluenceCpuBudget_s, estimated_cpu_s(system, nominal)));
+                  std::max(kStageCpuBudget_s / 4, estimated_cpu_s(system, nominal)));
   if (progress) progress(0.0);
   if (!planner.check_predictions() || !planner.simulate_other_inputs(progress)) return std::nullopt;
   return influence;

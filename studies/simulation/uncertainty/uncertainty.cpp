@@ -207,11 +207,11 @@ std::optional<InputUncertainty> sample_if_affordable(const LoadResult& loaded,
   const LazilyCompiledTopology& topology = *loaded.topology;
   const double warm_up_search_s = 1e-6 * cpu_per_event_us(topology.system()) *
                                   static_cast<double>(outcome.warm_up.pilot_event_count);
-  if (kDefaultInputSamples * warm_up_search_s > kWarmUpSearchCpuBudget_s) return std::nullopt;
+  if (kDefaultInputSamples * warm_up_search_s > kSlowDesignCpuBudget_s) return std::nullopt;
   const RunsPerSampleChooser chooser(topology, sampler, outcome);
   const auto is_affordable = [&](RunsPerSample runs, double budget_factor) {
     return kDefaultInputSamples * chooser.cpu_per_sample_s(runs) <=
-           std::max(kMinInputSamplingCpuBudget_s,
+           std::max(kStageCpuBudget_s / 2,
                     budget_factor * estimated_cpu_s(topology.system(), outcome));
   };
   RunsPerSample runs = chooser.minimum();
