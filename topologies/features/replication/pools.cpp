@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "models/catalogue/catalogue.hpp"
 #include "models/mechanisms/growth.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "models/policies/array_rules.hpp"
