@@ -46,6 +46,7 @@ class ChangeTrials {
   /// Returns why the variant is invalid, or an empty string.
   const std::string& error(VariantId id) const { return variants_[id].error; }
   const LazilyCompiledTopology& topology(VariantId id) const { return *variants_[id].topology; }
+  LazilyCompiledTopologyPtr shared_topology(VariantId id) const { return variants_[id].topology; }
   std::uint64_t runs(VariantId id) const {
     return variants_[id].topology ? outcome(id).summary.runs : 0;
   }

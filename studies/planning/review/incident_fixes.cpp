@@ -1,12 +1,14 @@
 #include "studies/planning/review/incident_fixes.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <ranges>
 
 #include "studies/simulation/estimate/data_loss.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/incidents/changes.hpp"
 #include "studies/simulation/incidents/verdicts.hpp"
-#include "studies/simulation/run/parallel_tasks.hpp"
+#include "studies/simulation/run/runner.hpp"
 
 namespace nines {
 namespace {
@@ -18,13 +20,10 @@ bool is_same_miss(const EventVerdict& a, const EventVerdict& b) {
 }
 
 /// Lists each incident and objective once, for the service that is hit worst.
-MissedEvents try_events_of(const LazilyCompiledTopology& topology, std::uint64_t seed,
-                           const std::atomic<bool>& cancelled) {
-  const System& system = topology.system();
-  Campaign campaign = default_campaign(topology);
-  campaign.seed = seed;
-  const SingleEvents events =
-      try_single_events(&topology, system, campaign, {}, EventTrialEffort::for_verdicts, cancelled);
+MissedEvents missed_events(const DesignDriver& driver) {
+  const Topology& topology = *driver.design().topology;
+  const System& system = *driver.design().system;
+  const SingleEvents& events = driver.single_events().value();
   MissedEvents all = find_event_misses(system, topology.objectives, events);
   for (const auto& [service, rows] : events.by_service) {
     for (const auto& [kind, row] : rows) {
@@ -45,6 +44,24 @@ MissedEvents try_events_of(const LazilyCompiledTopology& topology, std::uint64_t
   return distinct;
 }
 
+/// Returns the misses of each variant; nothing if interrupted.
+std::vector<MissedEvents> try_events(const ChangeTrials& trials,
+                                     const std::vector<VariantId>& variants,
+                                     const ReviewOptions& options) {
+  std::deque<DesignDriver> drivers;
+  std::vector<DesignDriver*> requests;
+  for (const VariantId variant : variants) {
+    // The variants of a review are measured without their objectives, which the trials need.
+    Campaign campaign = default_campaign(trials.topology(variant));
+    campaign.seed = options.seed;
+    requests.push_back(&drivers.emplace_back(std::make_shared<CompiledDesign>(
+        compile_design(trials.shared_topology(variant), campaign))));
+    requests.back()->request_event_trials();
+  }
+  if (!run_drivers(requests, options.workers) || options.workers.is_interrupted()) return {};
+  return drivers | std::views::transform(missed_events) | std::ranges::to<std::vector>();
+}
+
 /// A change is no fix if it only renames the miss, or makes a new one of the same objective.
 bool is_fixed(const EventVerdict& miss, const MissedEvents& before, const MissedEvents& after) {
   return std::ranges::none_of(after, [&](const EventVerdict& left) {
@@ -63,22 +80,19 @@ std::vector<MissedIncident> find_incident_fixes(const ChangeTrials& trials,
   if (!original.objectives.has_rto_or_rpo() &&
       std::ranges::none_of(original.system().groups, may_destroy_data))
     return {};
-  const std::atomic<bool> never_interrupted = false;
-  const MissedEvents before = try_events_of(
-      original, options.seed,
-      options.workers.interrupted != nullptr ? *options.workers.interrupted : never_interrupted);
+  const std::vector<MissedEvents> of_original = try_events(trials, {kOriginalVariant}, options);
+  if (of_original.empty()) return {};
+  const MissedEvents& before = of_original.front();
   std::vector<MissedIncident> missed;
   for (const EventVerdict& miss : before) {
     if (miss.status == Verdict::missed) missed.push_back({miss});
   }
   if (missed.empty()) return missed;
-  std::vector<MissedEvents> after(changes.size());
-  if (!run_parallel_tasks(changes.size(), options.workers.threads, options.workers.interrupted,
-                          [&](std::size_t i, const std::atomic<bool>& cancelled) {
-                            after[i] = try_events_of(trials.topology(changes[i].variant),
-                                                     options.seed, cancelled);
-                          }))
-    return {};
+  const std::vector<MissedEvents> after = try_events(
+      trials,
+      changes | std::views::transform(&ChangeToTry::variant) | std::ranges::to<std::vector>(),
+      options);
+  if (after.size() != changes.size()) return {};
   for (std::size_t i = 0; i < changes.size(); ++i) {
     const auto fixes = [&](const MissedIncident& m) {
       return is_fixed(m.verdict, before, after[i]);

@@ -89,9 +89,13 @@ BlockResult LocalSimulator::simulate_rare_event_block(DesignWorkers& workers, st
     workers.rare_events = make_branch_worker(
         *design.system, design.campaign, design.warm_up, branches->plan,
         may_give_up_rare_events(design.campaign) ? kSlowDesignCpuBudget_s : kNever);
+    workers.planned_rare_event_runs = planned_runs_per_block(*branches->plan);
   }
+  // A planned block starts where the plain block with its number does, so that they can be paired.
+  const std::uint32_t size = design.layout.runs_per_rare_event_block;
   result.parsed_summary = summary_of(workers.rare_events->simulate_block(
-      (block - kFirstRareEventBlock) * kRunsPerBlock, kRunsPerBlock, cancelled));
+      (block - kFirstRareEventBlock) * (size > 0 ? size : kRunsPerBlock),
+      size > 0 ? size : workers.planned_rare_event_runs, cancelled));
   if (result.parsed_summary && result.parsed_summary->runs == 0)
     result.parsed_summary = summary_without_runs(true);
   return result;

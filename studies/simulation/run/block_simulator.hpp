@@ -75,6 +75,7 @@ class LocalSimulator final : public BlockSimulator {
     DesignPtr design;
     std::unique_ptr<BlockWorker> plain = {};
     std::unique_ptr<BlockWorker> rare_events = {};
+    std::uint32_t planned_rare_event_runs = 0;  ///< in a block
     ResponseDistributionEncoder encoder = {};
   };
   std::vector<BlockResult> simulate_as_written(const BlockAssignment& assignment,

@@ -46,8 +46,10 @@ class Cached {
 /// runs after the planned ones start at the next multiple of `kRunsPerBlock`.
 struct RunLayout {
   std::uint64_t planned_runs = 0;
-  /// Divides `kRunsPerBlock`. It is less for a slow model, so that threads share its few runs.
+  /// Divides `kRunsPerBlock`, unless only totals are measured. It is less for a slow model, so that
+  /// threads share its few runs.
   std::uint32_t runs_per_block = kRunsPerBlock;
+  std::uint32_t runs_per_rare_event_block = 0;  ///< 0: as the plan of the sampling says
 
   std::uint64_t first_run_of(std::uint32_t block) const;
   std::uint32_t run_count_of(std::uint32_t block) const;

@@ -38,7 +38,9 @@ DesignDriver::DesignDriver(DesignPtr design, Replication replication)
       replication_(replication),
       single_block_{design_->solved_form ? kSolutionBlock : kEventTrialBlock} {
   const std::uint32_t runs_per_block = design_->layout.runs_per_block;
-  CHECK(runs_per_block > 0 && kRunsPerBlock % runs_per_block == 0, "blocks of {}", runs_per_block);
+  CHECK(runs_per_block > 0 &&
+            (kRunsPerBlock % runs_per_block == 0 || design_->campaign.measure_options.only_totals),
+        "blocks of {}", runs_per_block);
   outcome_.warm_up = design_->warm_up;
   outcome_.summary.services.resize(design_->system->services.size());
   outcome_.summary.groups.resize(design_->system->groups.size());

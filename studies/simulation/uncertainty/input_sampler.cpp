@@ -9,7 +9,6 @@
 #include "engine/base/hash.hpp"
 #include "studies/simulation/assessment/assessment.hpp"
 #include "studies/simulation/estimate/cpu_time.hpp"
-#include "studies/simulation/rare_events/sampling/branches.hpp"
 #include "studies/simulation/run/parallel_tasks.hpp"
 
 namespace nines {
@@ -82,17 +81,6 @@ double estimated_load_cpu_s(const Topology& topology) {
   return kLoadTimePerComponent_s * static_cast<double>(topology.components.size());
 }
 
-std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
-    const LazilyCompiledTopology& topology, const Campaign& campaign, const WarmUp& warm_up,
-    const CampaignOutcome& nominal, bool may_change_cut_sets, const std::atomic<bool>& cancelled) {
-  const System& system = topology.system();
-  const auto& known = nominal.branch_plan;
-  if (known && !may_change_cut_sets) {
-    if (auto plan = adapt_branch_plan(system, campaign, warm_up, *known, cancelled)) return plan;
-  }
-  return plan_branches(system, campaign, warm_up, &topology, cancelled);
-}
-
 class InputSampler::Worker {
  public:
   Worker(const InputSampler& sampler, RunsPerSample runs)
@@ -111,49 +99,37 @@ class InputSampler::Worker {
           fmt::format("sample {} from the uncertainty ranges gives an invalid topology:\n{}",
                       sample + 1, format_diagnostics(drawn.errors, drawn.source));
     } else {
-      simulate(*filter_topology_events(drawn.topology, sampler_.trim_), cancelled, result);
+      simulate(filter_topology_events(drawn.topology, sampler_.trim_), cancelled, result);
     }
     return result;
   }
 
  private:
-  void simulate(const LazilyCompiledTopology& topology, const std::atomic<bool>& cancelled,
+  void simulate(const LazilyCompiledTopologyPtr& topology, const std::atomic<bool>& cancelled,
                 SimulatedInputSample& result) const {
-    const System& system = topology.system();
+    const System& system = topology->system();
     const WarmUp warm_up = check_campaign_and_find_warm_up(system, campaign_);
-    std::uint32_t plain_runs = runs_.plain;
-    std::unique_ptr<BlockSummary> rare_events;
-    if (runs_.rare_event > 0) {
-      if (auto plan = plan_for_changed_inputs(
-              topology, campaign_, warm_up, *sampler_.nominal_,
-              may_ranges_change_failure_sets(*sampler_.loaded_.topology), cancelled)) {
-        rare_events = simulate_with_branches(system, campaign_, warm_up, std::move(plan), 0,
-                                             runs_.rare_event, cancelled);
-      } else {
-        plain_runs = std::max(plain_runs, kPlainRunsIfNothingToForce);
-      }
+    RunsPerSample runs = runs_;
+    std::shared_ptr<const BranchPlan> plan;
+    if (runs.rare_event > 0) {
+      plan = plan_for_changed_inputs(*topology, campaign_, warm_up, *sampler_.nominal_,
+                                     may_ranges_change_failure_sets(*sampler_.loaded_.topology),
+                                     cancelled);
+      if (!plan) runs.plain = std::max(runs.plain, kPlainRunsIfNothingToForce);
     }
     // Only plain runs count the offered requests.
     if (std::ranges::any_of(system.services, &CompiledService::has_workload))
-      plain_runs = std::max(plain_runs, std::uint32_t{1});
-    std::unique_ptr<BlockSummary> plain;
-    if (plain_runs > 0) {
-      plain = make_plain_run_worker(system, campaign_, warm_up)
-                  ->simulate_block(0, plain_runs, cancelled)
-                  .summary;
-    }
-    if (cancelled) return;
+      runs.plain = std::max(runs.plain, std::uint32_t{1});
+    InputBatches batch(topology, campaign_, warm_up, plan, runs);
+    if (!batch.extend(1, cancelled)) return;
+    const RunsSummary& plain = batch.outcome().summary;
     for (const Service& service : sampler_.services_) {
-      const BlockSummary& summary = service.uses_rare_events && rare_events ? *rare_events : *plain;
-      const auto* const offered = static_cast<const RunsSummary*>(plain.get());
-      result.add_service(static_cast<const RunsSummary&>(summary), service,
-                         offered == nullptr ? 0.0
-                                            : offered->services[service.index].offered_requests /
-                                                  offered->total_simulated_s);
+      const double offered = plain.service(service.index).offered_requests;
+      result.add_service(nominal_summary(batch.outcome(), service.uses_rare_events), service,
+                         offered > 0 ? offered / plain.total_simulated_s : 0.0);
     }
-    if (!plain || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return;
-    const Estimates estimates =
-        interim_estimates(system, campaign_, static_cast<const RunsSummary&>(*plain));
+    if (plain.runs == 0 || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return;
+    const Estimates estimates = interim_estimates(system, campaign_, plain);
     for (const ObjectiveEstimate& objective : estimates.objectives)
       result.objective_met_probabilities.push_back(objective.met_probability.value);
   }

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/uncertainty/input_batches.hpp"
 #include "studies/simulation/uncertainty/input_draws.hpp"
 #include "topologies/loading/trim.hpp"
 
@@ -21,13 +21,6 @@ namespace nines {
 struct MeanWithVariance {
   double mean = 0.0;
   double variance = 0.0;
-};
-
-/// A count is positive if any service uses that kind of run.
-struct RunsPerSample {
-  std::uint32_t plain = 0;
-  std::uint32_t rare_event = 0;
-  bool operator==(const RunsPerSample&) const = default;
 };
 
 /// The results of the first `sample_count` samples.
@@ -49,12 +42,6 @@ const RunsSummary& nominal_summary(const CampaignOutcome& nominal, bool of_rare_
 /// Returns the CPU time of `runs`, judging by `nominal`.
 double estimated_cpu_s(const System& system, const CampaignOutcome& nominal, RunsPerSample runs);
 double estimated_load_cpu_s(const Topology& topology);
-
-/// Returns the plan of `nominal` adapted to `topology`, which differs in its inputs, or a new one
-/// if these `may_change_cut_sets`. Returns null if nothing can be forced with these inputs.
-std::shared_ptr<const BranchPlan> plan_for_changed_inputs(
-    const LazilyCompiledTopology& topology, const Campaign& campaign, const WarmUp& warm_up,
-    const CampaignOutcome& nominal, bool may_change_cut_sets, const std::atomic<bool>& cancelled);
 
 /// A service's samples all use the estimator (plain runs or rare-event sampling) that its nominal
 /// result used, because a sample has too few runs to choose one without bias.

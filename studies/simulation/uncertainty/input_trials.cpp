@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "studies/simulation/estimate/cpu_time.hpp"
-#include "studies/simulation/rare_events/sampling/branches.hpp"
 #include "studies/simulation/run/parallel_tasks.hpp"
 #include "studies/simulation/uncertainty/perturbed_inputs.hpp"
 
@@ -78,7 +77,7 @@ void InputTrials::update_cpu_per_batch(const std::vector<Id>& trials, double tol
   double batches = 0.0;
   for (const Id id : trials) {
     cpu_s += trials_[id].rare_event_cpu_s;
-    batches += static_cast<double>(trials_[id].means.size());
+    batches += static_cast<double>(trials_[id].batch_count);
   }
   if (cpu_s > tolerable_excess * batches * cpu_per_batch_s_) cpu_per_batch_s_ = cpu_s / batches;
 }
@@ -97,50 +96,39 @@ bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
 
 void InputTrials::simulate(Trial& trial, std::size_t batch_count,
                            const std::atomic<bool>& cancelled) const {
-  if (!trial.is_valid || trial.means.size() >= batch_count) return;
-  LazilyCompiledTopologyPtr topology = trial.topology;
-  if (!topology) {
-    topology = trial.text_by_offset.empty()
-                   ? loaded_.topology
-                   : with_input_values(loaded_, trial.text_by_offset).topology;
-    trial.is_valid = topology != nullptr;
-    if (!trial.is_valid) return;
-    topology = filter_topology_events(topology, trim_);
+  if (!trial.is_valid || trial.batch_count >= batch_count) return;
+  if (!trial.batches) trial.batches = load(trial, cancelled);
+  trial.is_valid = trial.batches != nullptr;
+  if (!trial.is_valid || !trial.batches->extend(static_cast<std::uint32_t>(batch_count), cancelled))
+    return;
+  // Most trials are never extended again, and the models of all would take too much memory. A plan
+  // for rare events is too costly to repeat, though.
+  const bool is_worth_keeping = trial.batch_count > 0 || runs_per_batch_.rare_event > 0;
+  trial.batch_count = batch_count;
+  trial.rare_event_cpu_s = rare_event_cpu_s(trial.batches->outcome());
+  trial.means.clear();
+  for (const TrialMeasure& measure : measures_)
+    trial.means.push_back(
+        trial.batches->unavailabilities(measure.service, measure.uses_rare_events));
+  if (!is_worth_keeping) trial.batches.reset();
+}
+
+std::unique_ptr<InputBatches> InputTrials::load(const Trial& trial,
+                                                const std::atomic<bool>& cancelled) const {
+  LazilyCompiledTopologyPtr topology =
+      trial.text_by_offset.empty() ? loaded_.topology
+                                   : with_input_values(loaded_, trial.text_by_offset).topology;
+  if (!topology) return nullptr;
+  topology = filter_topology_events(topology, trim_);
+  RunsPerSample runs = runs_per_batch_;
+  std::shared_ptr<const BranchPlan> plan;
+  if (runs.rare_event > 0) {
+    plan = plan_for_changed_inputs(*topology, campaign_, nominal_.warm_up, nominal_,
+                                   trial.may_change_cut_sets, cancelled);
+    // If nothing can be forced with these inputs, the events are frequent enough for plain runs.
+    if (!plan) runs.plain = std::max(runs.plain, runs.rare_event);
   }
-  if (runs_per_batch_.rare_event > 0 && !trial.topology) {
-    trial.topology = topology;
-    trial.plan = plan_for_changed_inputs(*topology, campaign_, nominal_.warm_up, nominal_,
-                                         trial.may_change_cut_sets, cancelled);
-  }
-  const System& system = topology->system();
-  const std::shared_ptr<const BranchPlan>& plan = trial.plan;
-  // If nothing can be forced with these inputs, the events are frequent enough for plain runs.
-  const std::uint32_t plain_runs =
-      std::max(runs_per_batch_.plain, plan ? 0 : runs_per_batch_.rare_event);
-  const auto plain_worker =
-      plain_runs > 0 ? make_plain_run_worker(system, campaign_, nominal_.warm_up) : nullptr;
-  for (auto batch = static_cast<std::uint32_t>(trial.means.size()); batch < batch_count; ++batch) {
-    std::unique_ptr<BlockSummary> plain, rare_events;
-    if (plain_worker)
-      plain = plain_worker->simulate_block(batch * plain_runs, plain_runs, cancelled).summary;
-    if (plan) {
-      const std::uint32_t runs = runs_per_batch_.rare_event;
-      rare_events = simulate_with_branches(system, campaign_, nominal_.warm_up, plan, batch * runs,
-                                           runs, cancelled);
-    }
-    if (cancelled) return;
-    if (rare_events) {  // their `event_count` is in microseconds
-      const auto& summary = static_cast<const RunsSummary&>(*rare_events);
-      trial.rare_event_cpu_s += 1e-6 * static_cast<double>(summary.event_count);
-    }
-    std::vector<double>& means = trial.means.emplace_back();
-    for (const TrialMeasure& measure : measures_) {
-      const auto& summary =
-          static_cast<const RunsSummary&>(measure.uses_rare_events && plan ? *rare_events : *plain);
-      const ServiceSummary& sums = summary.service(measure.service);
-      means.push_back(sums.downtime_and_outage_sums.x / summary.total_simulated_s);
-    }
-  }
+  return std::make_unique<InputBatches>(topology, campaign_, nominal_.warm_up, plan, runs);
 }
 
 /// The ratio estimator and its standard error (Cochran, "Sampling Techniques", 1977, 6.4).
@@ -148,12 +136,12 @@ std::optional<TrialRatio> InputTrials::ratio(Id id, std::size_t measure) const {
   const Trial& trial = trials_[id];
   if (!trial.is_valid) return std::nullopt;
   BivariateRunSums sums;
-  for (std::size_t batch = 0; batch < trial.means.size(); ++batch)
-    sums.add(trial.means[batch][measure], trials_.front().means[batch][measure]);
+  for (std::size_t batch = 0; batch < trial.batch_count; ++batch)
+    sums.add(trial.means[measure][batch], trials_.front().means[measure][batch]);
   if (!(sums.y > 0)) return TrialRatio{1.0, kNever};
   const double value = sums.x / sums.y;
-  if (trial.means.size() < kMinBatchesForError) return TrialRatio{value};
-  const auto batches = static_cast<double>(trial.means.size());
+  if (trial.batch_count < kMinBatchesForError) return TrialRatio{value};
+  const auto batches = static_cast<double>(trial.batch_count);
   const double squares = std::max(0.0, sums.xx - 2.0 * value * sums.xy + value * value * sums.yy);
   return TrialRatio{value, std::sqrt(squares * batches / (batches - 1.0)) / sums.y};
 }

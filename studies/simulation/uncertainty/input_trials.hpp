@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -46,12 +47,13 @@ class InputTrials {
     std::map<std::uint32_t, std::string> text_by_offset;
     bool may_change_cut_sets = false;
     bool is_valid = true;
-    std::vector<std::vector<double>> means = {};  ///< by batch, then by measure
-    // Kept between calls of `extend` only with rare-event sampling, whose plan is costly.
-    LazilyCompiledTopologyPtr topology = {};
-    std::shared_ptr<const BranchPlan> plan = {};
-    double rare_event_cpu_s = 0.0;  ///< estimated, of all its batches
+    std::size_t batch_count = 0;
+    std::vector<std::vector<double>> means = {};  ///< by measure, then by batch
+    std::unique_ptr<InputBatches> batches = {};   ///< null: the next extension starts anew
+    double rare_event_cpu_s = 0.0;                ///< estimated, of all its batches
   };
+  /// Returns null if the trial's topology is invalid.
+  std::unique_ptr<InputBatches> load(const Trial& trial, const std::atomic<bool>& cancelled) const;
   void simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
   void update_cpu_per_batch(const std::vector<Id>& trials, double tolerable_excess);
 
@@ -63,7 +65,7 @@ class InputTrials {
   RunsPerSample runs_per_batch_;
   double cpu_per_batch_s_ = 0.0;
   double cpu_per_load_s_ = 0.0;
-  std::vector<Trial> trials_{1};  ///< the first has the nominal inputs
+  std::vector<Trial> trials_ = std::vector<Trial>(1);  ///< the first has the nominal inputs
 };
 
 }  // namespace nines

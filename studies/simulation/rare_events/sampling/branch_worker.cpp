@@ -110,23 +110,16 @@ class RareEventBlockWorker final : public BlockWorker {
     };
   }
 
-  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
-                                const std::atomic<bool>& cancelled) override {
-    return simulate_runs(first_run, count, branch_plan_->runs_per_block, cancelled);
-  }
-
   void set_max_cpu_us(double max_cpu_us) { max_cpu_us_ = max_cpu_us; }
 
-  /// Like `simulate_block`, but simulates only the first `runs_per_block` runs of every block.
-  SimulatedBlock simulate_runs(std::uint32_t first_run, std::uint32_t count,
-                               std::uint32_t runs_per_block, const std::atomic<bool>& cancelled) {
+  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
+                                const std::atomic<bool>& cancelled) override {
     auto summary = std::make_unique<RunsSummary>();
     summary->services.resize(ledger_.impact_indexer.service_count);
     summary->groups.resize(ledger_.impact_indexer.group_count);
     excursion_budget_ = branch_plan_->excursion_budget;
     block_start_cpu_ns_ = total_cpu_ns();
     for (std::uint32_t i = 0; i < count && !is_abandoned_; ++i) {
-      if (i % kRunsPerBlock >= runs_per_block) continue;
       if (!simulate_run(first_run + i, cancelled)) break;
       summarizer_.end_run(first_run + i, summary.get());
       summary->total_simulated_s += campaign_.horizon_s;
@@ -548,15 +541,7 @@ bool run_branch_pilot(const System& system, const Campaign& campaign, const Warm
       .run_pilot(phase, allocator, plan, cancelled);
 }
 
-std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
-                                                     const WarmUp& warm_up,
-                                                     std::shared_ptr<const BranchPlan> plan,
-                                                     std::uint32_t first_run, std::uint32_t runs,
-                                                     const std::atomic<bool>& cancelled) {
-  return RareEventBlockWorker(system, campaign, warm_up, std::move(plan))
-      .simulate_runs(first_run, runs, kRunsPerBlock, cancelled)
-      .summary;
-}
+std::uint32_t planned_runs_per_block(const BranchPlan& plan) { return plan.runs_per_block; }
 
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up,

@@ -85,17 +85,12 @@ std::shared_ptr<const BranchPlan> adapt_branch_plan(const System& system, const 
                                                     const WarmUp& warm_up, const BranchPlan& known,
                                                     const std::atomic<bool>& cancelled);
 
-/// Simulates `runs` runs with their branches. Returns null if cancelled.
-std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
-                                                     const WarmUp& warm_up,
-                                                     std::shared_ptr<const BranchPlan> plan,
-                                                     std::uint32_t first_run, std::uint32_t runs,
-                                                     const std::atomic<bool>& cancelled);
+/// Returns how many runs a block should hold: fewer than `kRunsPerBlock` for a slow model.
+std::uint32_t planned_runs_per_block(const BranchPlan& plan);
 
-/// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of
-/// a slow model holds fewer than `kRunsPerBlock` runs. `system` and `campaign` must outlive the
-/// worker. A block that exceeds `max_block_cpu_s`, counted as for the pilot, holds no runs, and nor
-/// do the later blocks of that worker.
+/// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. `system`
+/// and `campaign` must outlive the worker. A block that exceeds `max_block_cpu_s`, counted as for
+/// the pilot, holds no runs, and nor do the later blocks of that worker.
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up,
                                                 std::shared_ptr<const BranchPlan> plan,
