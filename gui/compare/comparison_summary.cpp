@@ -17,7 +17,7 @@
 #include "studies/report/summary/verdict_output.hpp"
 #include "studies/simulation/estimate/data_loss.hpp"
 #include "studies/simulation/estimate/period.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/design_diff.hpp"
 
 namespace nines::gui {
 namespace {

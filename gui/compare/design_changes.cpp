@@ -4,18 +4,22 @@
 
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/key_labels.hpp"
+#include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {
 
-/// Converts a `DesignChange::setting_key` to words: "disk mttf" becomes "disk time to failure".
+/// Converts a `DesignChange::setting_key` to words: "failures.disk.mttf" becomes "disk time to
+/// failure".
 QString changed_setting_label(const std::string& setting_key) {
-  const std::size_t last = setting_key.rfind(' ') + 1;
-  const QString label = to_qstring(report::key_label(ui_localiser(), setting_key.substr(last)));
-  QString owner = to_qstring(setting_key.substr(0, last)).replace('_', ' ');
-  if (owner == "cost " || owner == "workload " || owner == "replication ") owner.clear();
-  return owner + QString(label).replace('_', ' ');
+  QStringList path = to_qstring(setting_key).split('.');
+  const std::string key = to_utf8(path.takeLast());
+  // The label of a key, or the name of a failure mode, already says what these would.
+  static const QStringList kImpliedOwners{"cost", "workload", "replication", "failures"};
+  if (!path.isEmpty() && kImpliedOwners.contains(path.front())) path.removeFirst();
+  path << to_qstring(report::key_label(ui_localiser(), key));
+  return path.join(' ').replace('_', ' ');
 }
 
 QString replication_modes_label(const std::vector<std::string>& modes) {
@@ -48,9 +52,9 @@ QStringList describe_replication_mode_changes(const Topology& baseline, const To
 /// True for the replication mode, and for a setting that was dropped with the old mode.
 bool follows_from_replication_mode(const DesignChange& change) {
   const std::string& key = change.setting_key;
-  return key == "mode" || key == "replication mode" ||
+  return key == "mode" || key == "replication.mode" ||
          (change.new_value.empty() &&
-          (key.starts_with("replication ") || key == "lag" || key == "delay"));
+          (key.starts_with("replication.") || key == "lag" || key == "delay"));
 }
 
 QString describe_one_change(const DesignChange& change) {

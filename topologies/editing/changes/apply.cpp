@@ -7,6 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/changes/relocate.hpp"
+#include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/document_paths.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/alternatives.hpp"

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "topologies/editing/changes/side_effects.hpp"
+#include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/element_entries.hpp"
@@ -198,7 +198,8 @@ std::optional<WhatIf> as_what_if(const LoadResult& from, const LoadResult& to) {
     }
   }
   const LoadResult result = apply_what_if(from, what_if).loaded;
-  if (!result.topology || !have_equal_keys(*result.topology, *to.topology)) return std::nullopt;
+  if (!result.topology || !diff_designs(*result.topology, *to.topology).empty())
+    return std::nullopt;
   return what_if;
 }
 

@@ -3,15 +3,13 @@
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <utility>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "models/declarations/calls.hpp"
-#include "models/declarations/title.hpp"
 #include "topologies/document/write.hpp"
+#include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/text/cited_values.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
 #include "topologies/editing/text/redundancy.hpp"
@@ -22,46 +20,6 @@
 
 namespace nines {
 namespace {
-
-using FlatSettings = std::map<std::string, std::string>;
-
-void flatten_settings(FlatSettings& values, const std::string& prefix, const Settings& settings) {
-  for (const auto& [key, setting] : settings.values) {
-    const std::string name = prefix + key;
-    // Skip `members`: a change of membership already shows as added or removed components.
-    if (setting.is_default || key == "source" || key == "members" || key == "type" ||
-        key == kTitleKey || (key == kCallsKey && settings.has("policy")))
-      continue;
-    // Skip request paths and dependencies, whose text differs between `db` and `[db]`.
-    if (std::holds_alternative<std::vector<TaggedNames>>(setting.value)) continue;
-    if (const auto* const nested = std::get_if<Settings>(&setting.value)) {
-      flatten_settings(values, name + " ", *nested);
-    } else if (const auto* const entries = std::get_if<std::vector<TableEntry>>(&setting.value)) {
-      for (const TableEntry& entry : *entries)
-        flatten_settings(values, entry.name.name + " ", entry.settings);
-    } else if (!setting.source_text.empty() && key != "domain") {
-      values[name] = setting.source_text;
-    }
-  }
-}
-
-std::map<std::string, FlatSettings> settings_by_element(const Topology& topology) {
-  std::map<std::string, FlatSettings> by_element;
-  for (const TopologyComponent& c : topology.components) {
-    flatten_settings(by_element[c.name], "", *c.source);
-    if (!c.failure_domains.empty())
-      by_element[c.name]["domain"] = topology.components[c.failure_domains.front()].declared_name();
-  }
-  for (const TopologyGroup& group : topology.groups)
-    flatten_settings(by_element[group.declared_name()], "", *group.source);
-  for (const TopologyService& service : topology.services)
-    flatten_settings(by_element[service.name], "", *service.source);
-  for (const PlannedWork& maintenance : topology.planned_work)
-    flatten_settings(by_element[maintenance.name], "", *maintenance.source);
-  for (const TopologyCrew& crew : topology.crews)
-    flatten_settings(by_element[crew.name], "", *crew.source);
-  return by_element;
-}
 
 LoadResult load_edited_design(const LoadResult& design, const EditableYamlText& edit) {
   return load_topology(design.source.path(), edit.text(), design.data_files);
@@ -222,36 +180,6 @@ std::vector<std::string> replication_modes(const Topology& topology, const Topol
   std::vector<std::string> modes;
   for (const ReplicaFeed& feed : replica_feeds(topology, group)) add_unique(modes, feed.mode());
   return modes;
-}
-
-std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to) {
-  std::map<std::string, FlatSettings> before = settings_by_element(from);
-  std::map<std::string, FlatSettings> after = settings_by_element(to);
-  std::vector<DesignChange> differences{{DesignChange::Kind::removed, {}},
-                                        {DesignChange::Kind::added, {}}};
-  const auto add_difference = [&](const std::string& name, const std::string& key,
-                                  const std::string& old_value, const std::string& new_value) {
-    if (old_value == new_value) return;
-    const auto same_change = std::ranges::find_if(differences, [&](const DesignChange& a) {
-      return a.setting_key == key && a.old_value == old_value && a.new_value == new_value;
-    });
-    same_change == differences.end()
-        ? differences.push_back({DesignChange::Kind::changed, {name}, key, old_value, new_value})
-        : same_change->element_names.push_back(name);
-  };
-  for (auto& [name, values] : before) {
-    if (!after.contains(name)) {
-      differences[0].element_names.push_back(name);
-      continue;
-    }
-    for (const auto& [key, value] : after[name]) values.try_emplace(key);
-    for (const auto& [key, value] : values) add_difference(name, key, value, after[name][key]);
-  }
-  for (const auto& [name, values] : after) {
-    if (!before.contains(name)) differences[1].element_names.push_back(name);
-  }
-  std::erase_if(differences, [](const DesignChange& a) { return a.element_names.empty(); });
-  return differences;
 }
 
 }  // namespace nines

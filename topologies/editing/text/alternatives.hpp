@@ -1,4 +1,4 @@
-// Builds what-if variants of a design, and lists the differences between two designs.
+// Builds what-if variants of a design.
 #pragma once
 
 #include "topologies/loading/load.hpp"
@@ -30,16 +30,5 @@ std::string expanded_text_of_variant(const LoadResult& design, const LoadResult&
 /// Returns the distinct modes of the replicas of `group`; none unless it is a primary-replica
 /// group.
 std::vector<std::string> replication_modes(const Topology& topology, const TopologyGroup& group);
-
-struct DesignChange {
-  enum class Kind : unsigned char { removed, added, changed };
-  Kind kind = Kind::changed;
-  std::vector<std::string>
-      element_names;             ///< the components, groups or services with this difference
-  std::string setting_key = {};  ///< space-separated path, e.g. "failures disk mttf"
-  std::string old_value = {};    ///< empty if the key was not set
-  std::string new_value = {};
-};
-std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to);
 
 }  // namespace nines

@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/test_size.hpp"
+#include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/text/alternatives.hpp"
 #include "topologies/editing/text/cabling.hpp"
 #include "topologies/editing/text/compound_edits.hpp"
@@ -157,7 +158,7 @@ TEST(MoveToGroup, RemovesTheMembersWeightFromItsOldGroup) {
 TEST(CloneElement, GivesTheCloneTheGroupRackAndLinksOfTheOriginal) {
   const LoadResult before = load_topology_file(library_topology_path("web-shop-two-racks"));
   const LoadResult after = with_cloned_component(before, "web-2");
-  EXPECT_EQ(describe_diff(before, after), "in-rack-b.web-5,web-5+");
+  EXPECT_EQ(describe_diff(before, after), "web-5,in-rack-b.web-5+");
   EXPECT_EQ(after.topology->groups[1].members.size(), 5U);
   const LoadResult shop = load_yaml(kShopYaml);
   EXPECT_EQ(describe_diff(shop, with_cloned_component(shop, "db-2")), "db-3+");
@@ -168,7 +169,7 @@ TEST(Alternatives, DifferFromTheOriginalOnlyByTheRequestedChange) {
   EXPECT_EQ(describe_diff(shop, design_without_element(shop, "web-3")),
             "web-3-; web min_healthy 3>2");
   EXPECT_EQ(describe_diff(shop, with_doubled_workload(shop)),
-            "shop workload reads 90/s>180/s; shop workload writes 10/s>20/s");
+            "shop workload.reads 90/s>180/s; shop workload.writes 10/s>20/s");
   const LoadResult with_vm = with_failure_modes_from_catalogue(shop, {"db-1"}, "virtual-machine");
   ASSERT_TRUE(with_vm.topology) << diagnostic_messages(with_vm);
   for (const TopologyComponent& c : with_vm.topology->components) {
