@@ -122,8 +122,8 @@ WriterLock::WriterLock(const std::string& store_path)
   for (;;) {
     fd_ = ::open(lock_file_path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     if (fd_ < 0) {
-      throw StoreError(
-          fmt::format("{}: cannot be created: {}", lock_file_path_, std::strerror(errno)));
+      throw StoreError(fmt::format("{}: cannot create its lock file in that folder: {}", store_path,
+                                   std::strerror(errno)));
     }
     if (flock(fd_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
       ::close(fd_);

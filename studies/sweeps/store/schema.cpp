@@ -141,18 +141,21 @@ void check_file_header(const std::string& path) {
   if (header.is_block_store) {
     throw StoreError(
         fmt::format("{}: holds the runs of a comparison, review or search, not a study\n"
-                    "hint: repeat that command with --store and this file",
+                    "hint: repeat that command with this --store to see its results; a study "
+                    "needs a file of its own",
                     path));
   }
   check_layout(path, header.layout);
 }
 
 void check_block_store_header(const std::string& path) {
-  if (read_file_header(path).is_block_store) return;
-  throw StoreError(
-      fmt::format("{}: already exists; it holds the results of a study\nhint: use --store to "
-                  "choose another file",
-                  path));
+  std::string problem = path + ": already exists; it holds the results of a study";
+  try {
+    if (read_file_header(path).is_block_store) return;
+  } catch (const StoreError& error) {
+    problem = error.what();
+  }
+  throw StoreError(problem + "\nhint: use --store to choose another file");
 }
 
 void create_block_store_tables(const Database& database) {

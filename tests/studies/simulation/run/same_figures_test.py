@@ -1,12 +1,15 @@
 #!/usr/bin/python3
 """One driver serves every command: same_figures_test.py NINES
 
-`run`, a study of one design and `compare` give equal figures, and a command that is killed and
-resumed, or runs on MPI ranks, prints what it prints undisturbed. NINES_LONG=1: the whole library.
+`run`, a study of one design, `compare` and a report give equal figures, and a command that is
+killed and resumed, or runs on MPI ranks, prints what it prints undisturbed. NINES_LONG=1: the whole
+library.
 """
+import html
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -55,6 +58,30 @@ class OneDriver(unittest.TestCase):
                                 expected = figures[measure][part]
                                 self.assertAlmostEqual(rows[service, measure][part], expected,
                                                        delta=1e-9 * (expected or 0))
+
+    def report_of(self, *arguments):
+        """Returns the words of the command's report, without markup."""
+        self.output(*arguments, "--report=report.html", "--force")
+        return " ".join(html.unescape(
+            re.sub("<[^>]+>", " ", (self.folder / "report.html").read_text())).split())
+
+    def test_the_report_of_a_run_has_the_figures_of_the_terminal(self):
+        for name in NAMES if IS_LONG else ["checkout", "active-standby"]:
+            with self.subTest(name):
+                figures = re.findall(r"^(?:Availability|Downtime|Reliability)  +(.+)",
+                                     self.output("run", name), re.MULTILINE)
+                self.assertTrue(figures)
+                report = self.report_of("run", name)
+                for figure in figures:
+                    self.assertIn(" ".join(figure.split()), report)
+
+    def test_a_purchase_report_has_the_figures_of_the_terminal(self):
+        for command in COMMANDS[0], ["plan", "cheapest-web-shop"]:
+            with self.subTest(command[1]):
+                mean, low, high = re.search(r": down (.+) a year \((.+) … (.+)\)",
+                                            self.output(*command)).groups()
+                command = [word for word in command if word != "--force"]
+                self.assertIn(f"{mean} {low} to {high}", self.report_of(*command))
 
     def test_the_expanded_topology_gives_equal_figures(self):
         """MPI ranks simulate it in place of the original."""
