@@ -15,10 +15,9 @@ add_library(nines_engine STATIC
   statistics/quantile_sketch.cpp
   statistics/censored_times.cpp
   run/draw_addresses.cpp
-  run/blocks.cpp
   run/duration_buffers.cpp
   run/fluids.cpp
-  run/ordered_tasks.cpp
+  run/parallel_tasks.cpp
   run/signal_function_cache.cpp
   run/signal_function_state.cpp
   run/simulator.cpp

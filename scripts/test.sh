@@ -131,8 +131,8 @@ sanitizer_tests() {
   build undefined "sanitized_tests study_tests cli_tests lesson_tests editing_tests gui_tests" \
     --preset undefined
   suite build/undefined -L "$sanitized|studies|cli|gui" -LE 'unsanitized|clock'
-  build tsan "blocks_tests study_tests" --preset tsan
-  suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.*NumberOfThreads'
+  build tsan "thread_tests study_tests" --preset tsan
+  suite build/tsan -R 'ParallelTasks|ResumesAfterRepeatedInterruptions|Plan.*NumberOfThreads'
   [ "$shard" -eq 1 ] || return 0
   one build/undefined/tests/lesson_tests --gtest_brief=1
   build fuzz reader_fuzz --preset fuzz

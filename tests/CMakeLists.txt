@@ -166,7 +166,7 @@ endif()
 
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.
 nines_test(solver_tests OPTIMISED LABEL solver TESTS engine/solve LIBRARIES nines_solver)
-nines_test(blocks_tests LABEL engine TESTS engine/run/blocks LIBRARIES nines_engine)
+nines_test(thread_tests LABEL engine TESTS engine/run/parallel_tasks LIBRARIES nines_engine)
 nines_test(engine_tests LABEL engine TESTS engine LIBRARIES nines_solver nines_reference)
 nines_test(pool_tests OPTIMISED LABEL models TESTS models/policies/generated_pools
   LIBRARIES nines_studies)

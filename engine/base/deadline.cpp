@@ -32,15 +32,9 @@ CancellationWatchdog::~CancellationWatchdog() {
 }
 
 void CancellationWatchdog::poll() {
-  Reason cause = Reason::none;
-  if (interrupt_flag_ != nullptr && interrupt_flag_->load()) {
-    cause = Reason::interrupt;
-  } else if (expiry_ && std::chrono::steady_clock::now() >= *expiry_) {
-    cause = Reason::time_limit;
-  }
-  if (cause == Reason::none || cancelled_) return;
-  reason_ = cause;
-  cancelled_ = true;
+  if ((interrupt_flag_ != nullptr && *interrupt_flag_) ||
+      (expiry_ && std::chrono::steady_clock::now() >= *expiry_))
+    cancel();
 }
 
 }  // namespace nines

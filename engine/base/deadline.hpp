@@ -4,7 +4,6 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
-#include <cstdint>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -14,8 +13,6 @@ namespace nines {
 /// Polls the interrupt flag and the time limit every 10 ms on its own thread; sets `cancelled()`.
 class CancellationWatchdog {
  public:
-  enum class Reason : std::uint8_t { none, time_limit, interrupt };
-
   /// `interrupted` may be null, and `limit_s` may be empty.
   CancellationWatchdog(const std::atomic<bool>* interrupted, std::optional<double> limit_s);
   ~CancellationWatchdog();
@@ -23,9 +20,7 @@ class CancellationWatchdog {
   CancellationWatchdog& operator=(const CancellationWatchdog&) = delete;
 
   const std::atomic<bool>& cancelled() const { return cancelled_; }
-  /// Sets the `cancelled()` flag without changing `reason()`.
   void cancel() { cancelled_ = true; }
-  Reason reason() const { return reason_; }
 
  private:
   void poll();
@@ -33,7 +28,6 @@ class CancellationWatchdog {
   const std::atomic<bool>* interrupt_flag_;
   std::optional<std::chrono::steady_clock::time_point> expiry_;
   std::atomic<bool> cancelled_ = false;
-  std::atomic<Reason> reason_ = Reason::none;
   std::mutex mutex_;
   std::condition_variable shutdown_cv_;
   bool is_shutting_down_ = false;

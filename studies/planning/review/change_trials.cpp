@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
+#include "engine/run/parallel_tasks.hpp"
 #include "studies/simulation/estimate/cpu_time.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/estimate/work_budgets.hpp"
 #include "studies/simulation/run/assumption_check.hpp"
-#include "studies/simulation/run/parallel_tasks.hpp"
 #include "studies/simulation/run/run_campaign.hpp"
 #include "studies/sweeps/design_cache.hpp"
 #include "topologies/importing/import.hpp"

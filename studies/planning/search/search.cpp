@@ -6,13 +6,13 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "engine/run/parallel_tasks.hpp"
 #include "studies/planning/purchase/purchase.hpp"
 #include "studies/planning/search/design_score.hpp"
 #include "studies/planning/search/search_space.hpp"
 #include "studies/simulation/estimate/single_failures.hpp"
 #include "studies/simulation/estimate/work_budgets.hpp"
 #include "studies/simulation/rare_events/sources.hpp"
-#include "studies/simulation/run/parallel_tasks.hpp"
 #include "studies/simulation/run/runner.hpp"
 #include "studies/simulation/run/stopping.hpp"
 #include "topologies/editing/changes/differences.hpp"

@@ -5,10 +5,10 @@
 #include <condition_variable>
 #include <exception>
 #include <mutex>
-#include <thread>
 
 #include "engine/base/cores.hpp"
 #include "engine/base/deadline.hpp"
+#include "engine/run/parallel_tasks.hpp"
 
 namespace nines {
 namespace {
@@ -28,12 +28,7 @@ class SchedulerRun {
         watchdog_(workers.interrupted, workers.time_limit_s) {}
 
   void run() {
-    {
-      std::vector<std::jthread> threads;
-      for (unsigned i = 1; i < workers_.thread_count(); ++i)
-        threads.emplace_back([this] { work(); });
-      work();
-    }
+    run_on_threads(workers_.thread_count(), [this] { work(); });
     if (failure_) std::rethrow_exception(failure_);
   }
 

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
+#include "engine/run/parallel_tasks.hpp"
 #include "studies/simulation/assessment/assessment.hpp"
 #include "studies/simulation/estimate/cpu_time.hpp"
-#include "studies/simulation/run/parallel_tasks.hpp"
 
 namespace nines {
 namespace {

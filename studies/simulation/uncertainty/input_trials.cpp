@@ -5,8 +5,8 @@
 #include <memory>
 #include <utility>
 
+#include "engine/run/parallel_tasks.hpp"
 #include "studies/simulation/estimate/cpu_time.hpp"
-#include "studies/simulation/run/parallel_tasks.hpp"
 #include "studies/simulation/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {

@@ -284,12 +284,6 @@ std::pair<double, double> range_with_input_uncertainty(const ServiceUncertainty&
   return {std::min(sampled.p05, interval.low), std::max(sampled.p95, interval.high)};
 }
 
-LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std::size_t sample,
-                               std::size_t samples) {
-  return with_scaled_inputs(
-      loaded, latin_hypercube_factors(loaded.topology->uncertainty_ranges, seed, samples), sample);
-}
-
 InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign& campaign,
                                        std::size_t samples,
                                        const std::function<void(std::size_t)>& progress,

@@ -73,8 +73,4 @@ std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
     const std::function<void(double share)>& progress = {}, const SimulatedEventFilter& trim = {});
 
-/// Reloads the topology with the inputs of sample number `sample` out of `samples`.
-LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std::size_t sample,
-                               std::size_t samples);
-
 }  // namespace nines

@@ -9,6 +9,7 @@
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/rare_events/estimates/combine.hpp"
 #include "studies/simulation/run/run_campaign.hpp"
+#include "studies/simulation/uncertainty/input_draws.hpp"
 #include "studies/simulation/uncertainty/uncertainty.hpp"
 #include "tests/support/support.hpp"
 
@@ -240,8 +241,9 @@ TEST(InputUncertainty, ProbabilitiesAreSampledOnTheLogOddsScale) {
   const double b = log_odds(0.9999);
   constexpr std::size_t kDraws = 4000;
   double mean = 0.0;
+  const auto factors = latin_hypercube_factors(loaded.topology->uncertainty_ranges, 1, kDraws);
   for (std::size_t i = 0; i < kDraws; ++i) {
-    const LoadResult sampled = with_sampled_inputs(loaded, 1, i, kDraws);
+    const LoadResult sampled = with_scaled_inputs(loaded, factors, i);
     ASSERT_TRUE(sampled.topology);
     const FailureSpec& mode = sampled.topology->components[1].spec->failures[0];
     const double x = *mode.availability;
@@ -258,8 +260,9 @@ TEST(InputUncertainty, SamplesStayWithinTheRange) {
   const LoadResult loaded = load_topology("test.yaml", server_with_mttf("20d (10d..80d)"), "");
   double min_mttf_d = 1e300;
   double max_mttf_d = 0.0;
+  const auto factors = latin_hypercube_factors(loaded.topology->uncertainty_ranges, 1, 2000);
   for (std::size_t i = 0; i < 2000; ++i) {
-    const LoadResult sampled = with_sampled_inputs(loaded, 1, i, 2000);
+    const LoadResult sampled = with_scaled_inputs(loaded, factors, i);
     ASSERT_TRUE(sampled.topology);
     const FailureSpec& crash = sampled.topology->components[1].spec->failures[0];
     const double mean_d = crash.mttf->mean() / kDay_s;

@@ -22,6 +22,13 @@ DesignPtr library_design(const std::string& name) {
   return std::make_shared<const CompiledDesign>(compile_design(topology, campaign));
 }
 
+TEST(Stopping, ChecksThePrecisionAtGeometricIntervals) {
+  std::vector<std::uint64_t> checks;
+  for (std::uint64_t n = next_precision_check_block(0); n < 30; n = next_precision_check_block(n))
+    checks.push_back(n);
+  EXPECT_EQ(checks, (std::vector<std::uint64_t>{1, 2, 3, 4, 5, 7, 9, 12, 15, 19, 24}));
+}
+
 TEST(RunLayout, StartsFurtherRunsAtAWholeBlock) {
   for (const std::uint32_t runs_per_block : {1U, 16U, 64U}) {
     const RunLayout layout{100, runs_per_block};
@@ -57,6 +64,52 @@ TEST(DesignDriver, GivesTheSameResultForBlocksInAnyOrder) {
   EXPECT_EQ(reversed.outcome().rare_event_blocks, in_order.outcome().rare_event_blocks);
   EXPECT_EQ(reversed.assessment().services[0].unavailability.high,
             in_order.assessment().services[0].unavailability.high);
+}
+
+/// Gives every block the fate that a test chooses.
+class ScriptedSource final : public BlockSource {
+ public:
+  using Script = std::function<void(BlockResult&)>;
+  explicit ScriptedSource(Script script) : script_(std::move(script)) {}
+  unsigned worker_count() const override { return 2; }
+  std::unique_ptr<BlockSimulator> make_simulator() override {
+    return std::make_unique<ScriptedSimulator>(script_);
+  }
+
+ private:
+  class ScriptedSimulator final : public BlockSimulator {
+   public:
+    explicit ScriptedSimulator(const Script& script) : script_(script) {}
+
+   private:
+    std::vector<BlockResult> simulate_as_written(const BlockAssignment& assignment,
+                                                 const std::atomic<bool>&) override {
+      std::vector<BlockResult> blocks = LocalSimulator().simulate(assignment, kNeverCancelled);
+      for (std::size_t b = 0; b < blocks.size(); ++b) {
+        script_(blocks[b]);
+        if (blocks[b].is_cut_short) blocks.resize(b + 1);
+      }
+      return blocks;
+    }
+    const Script& script_;
+  };
+  Script script_;
+};
+
+TEST(DesignDriver, KeepsACancelledBlockAndNoneAfterTheGap) {
+  ScriptedSource source([](BlockResult& block) { block.is_cut_short = block.block_index == 2; });
+  DesignDriver driver(library_design("active-standby"));
+  driver.request_plain_runs(std::uint64_t{100} * kRunsPerBlock);
+  EXPECT_FALSE(run_drivers({&driver}, {.source = &source}));
+  EXPECT_EQ(driver.summary().runs, 3 * kRunsPerBlock);
+  EXPECT_EQ(driver.outcome().stop_reason, StopReason::interrupt);
+}
+
+TEST(DesignDriver, PassesOnTheExceptionOfAWorker) {
+  ScriptedSource source([](BlockResult&) { throw std::runtime_error("broken"); });
+  DesignDriver driver(library_design("active-standby"));
+  driver.request_plain_runs(1000);
+  EXPECT_THROW(run_drivers({&driver}, {.source = &source}), std::runtime_error);
 }
 
 TEST(DesignDescription, GivesTheSameBlocksOfEveryKind) {
