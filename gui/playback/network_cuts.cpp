@@ -3,6 +3,8 @@
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/edmonds_karp_max_flow.hpp>
 
+#include "engine/base/reachable.hpp"
+
 namespace nines {
 namespace {
 
@@ -60,24 +62,16 @@ std::vector<std::size_t> min_cut_links(const Topology& topology, std::size_t dom
   boost::edmonds_karp_max_flow(graph, source, sink);
   // The vertices that the source reaches in the residual graph form one side of the minimum cut.
   auto residual = boost::get(boost::edge_residual_capacity, graph);
-  std::vector<bool> reached(count + 2, false);
-  std::vector<std::size_t> pending{source};
-  reached[source] = true;
-  while (!pending.empty()) {
-    const std::size_t vertex = pending.back();
-    pending.pop_back();
+  const auto reached = reachable_from<std::size_t>({source}, [&](std::size_t vertex, auto& next) {
     for (auto [edge, end] = boost::out_edges(vertex, graph); edge != end; ++edge) {
-      const std::size_t to = boost::target(*edge, graph);
-      if (reached[to] || residual[*edge] == 0) continue;
-      reached[to] = true;
-      pending.push_back(to);
+      if (residual[*edge] != 0) next.push_back(boost::target(*edge, graph));
     }
-  }
+  });
   std::vector<std::size_t> cut;
   for (std::size_t c = 0; c < count; ++c) {
     const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     if (ends.size() != 2 || !carries_traffic(ends[0]) || !carries_traffic(ends[1])) continue;
-    if (reached[ends[0]] != reached[ends[1]]) cut.push_back(c);
+    if (reached.contains(ends[0]) != reached.contains(ends[1])) cut.push_back(c);
   }
   return cut;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/reachable.hpp"
 
 namespace nines {
 
@@ -42,19 +43,15 @@ void ServiceConnectivity::find_relevant_links_and_forwarders() {
     worklist.push_back(c);
   }
   // A hosted terminal uses the links of its hosts.
-  std::vector<std::size_t> terminals = structure_function_.terminals();
-  std::vector<std::uint8_t> is_end_point(components.size(), 0);
-  while (!terminals.empty()) {
-    const std::size_t c = terminals.back();
-    terminals.pop_back();
-    if (std::exchange(is_end_point[c], 1) == 0) append(terminals, components[c].candidate_hosts);
-    is_relevant[c] = 1;
-  }
+  const std::set<std::size_t> end_points = reachable_from(
+      structure_function_.terminals(),
+      [&](std::size_t c, auto& next) { append(next, components[c].candidate_hosts); });
+  for (const std::size_t c : end_points) is_relevant[c] = 1;
   // Prune forwarders with only one neighbour. That may turn the neighbour into a dead end too.
   while (!worklist.empty()) {
     const std::size_t c = worklist.back();
     worklist.pop_back();
-    if (is_relevant[c] == 0 || is_end_point[c] != 0) continue;
+    if (is_relevant[c] == 0 || end_points.contains(c)) continue;
     std::size_t neighbour = c;  // equals `c` until a neighbour is found
     bool has_two_neighbours = false;
     for (const std::size_t l : structure_function_.wiring().links_by_component[c]) {
