@@ -4,331 +4,192 @@
 #include <chrono>
 #include <cmath>
 #include <ctime>
+#include <spanstream>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include "topologies/language/csv_times.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines {
 namespace {
 
-constexpr double kCalendarDay_s = 86400.0;
-/// Returns the days since 1970-01-01, or nullopt for an invalid date or a year before 1800.
-std::optional<double> days_since_epoch(int year, int month, int day) {
-  if (year < 1800 || month < 1 || month > 12 || day < 1 || day > 31) return std::nullopt;
-  const std::chrono::year_month_day date{std::chrono::year(year),
-                                         std::chrono::month(static_cast<unsigned>(month)),
-                                         std::chrono::day(static_cast<unsigned>(day))};
-  if (!date.ok()) return std::nullopt;
-  return std::chrono::sys_days(date).time_since_epoch().count();
-}
+// The formats are those of std::chrono::from_stream, for text in lower case. A space matches any
+// number of spaces, or none. The first format that leaves a time of day, or nothing, is used.
+struct DateFormat {
+  const char* pattern;
+  std::optional<DateOrder> order = {};  ///< nullopt: any
+};
+constexpr auto kDateFormats = std::to_array<DateFormat>({{"%Y-%m-%d"},
+                                                         {"%Y/%m/%d"},
+                                                         {"%Y. %m. %d"},
+                                                         {"%Y년 %m월 %d일"},
+                                                         {"%d/%m/%Y", DateOrder::day_first},
+                                                         {"%d/%m/%y", DateOrder::day_first},
+                                                         {"%d. %m. %Y", DateOrder::day_first},
+                                                         {"%d. %m. %y", DateOrder::day_first},
+                                                         {"%d-%m-%Y", DateOrder::day_first},
+                                                         {"%d-%m-%y", DateOrder::day_first},
+                                                         {"%m/%d/%Y", DateOrder::month_first},
+                                                         {"%m/%d/%y", DateOrder::month_first},
+                                                         {"%m-%d-%Y", DateOrder::month_first},
+                                                         {"%m-%d-%y", DateOrder::month_first},
+                                                         {"%y/%m/%d", DateOrder::year_first},
+                                                         {"%y. %m. %d", DateOrder::year_first},
+                                                         {"%y-%m-%d", DateOrder::year_first},
+                                                         {"%d %b %Y"},
+                                                         {"%d %b %y"},
+                                                         {"%d. %b %Y"},
+                                                         {"%d. %b %y"},
+                                                         {"%d-%b-%Y"},
+                                                         {"%d-%b-%y"},
+                                                         {"%d/%b/%Y"},
+                                                         {"%d/%b/%y"},
+                                                         {"%b %d, %Y"},
+                                                         {"%b %d %Y"},
+                                                         {"%a, %d %b %Y"},
+                                                         {"%a, %b %d, %Y"}});
+constexpr std::array kTimeFormats{"%T",          "%R",       "%I:%M:%S %p", "%I:%M %p",
+                                  "%p %I:%M:%S", "%p %I:%M", "%Hh%M"};
 
-/// Returns 1 to 12 for an English or German month name, or its first 3 or more letters; else 0.
-int month_from_name(const std::string& word) {
-  constexpr std::array<std::array<const char*, 4>, 12> kNames{{{"january", "januar", "jaenner", ""},
-                                                               {"february", "februar", "", ""},
-                                                               {"march", "maerz", "mrz", ""},
-                                                               {"april", "", "", ""},
-                                                               {"may", "mai", "", ""},
-                                                               {"june", "juni", "", ""},
-                                                               {"july", "juli", "", ""},
-                                                               {"august", "", "", ""},
-                                                               {"september", "", "", ""},
-                                                               {"october", "oktober", "", ""},
-                                                               {"november", "", "", ""},
-                                                               {"december", "dezember", "", ""}}};
-  if (word.size() < 3) return 0;
-  for (std::size_t month = 0; month < kNames.size(); ++month) {
-    for (const std::string_view name : kNames[month]) {
-      if (name.starts_with(word)) return static_cast<int>(month) + 1;
-    }
+/// Words that the standard library does not know, and their equivalents.
+constexpr auto kDateWords =
+    std::to_array<std::pair<std::string_view, const char*>>({{"a.m", "am"},
+                                                             {"p.m", "pm"},
+                                                             {"오전", "am"},
+                                                             {"오후", "pm"},
+                                                             {" at ", " "},
+                                                             {" uhr", ""},
+                                                             {"sept ", "sep "},
+                                                             {"januar ", "jan "},
+                                                             {"februar ", "feb "},
+                                                             {"maerz", "mar"},
+                                                             {"mai", "may"},
+                                                             {"juni", "jun"},
+                                                             {"juli", "jul"},
+                                                             {"oktober", "oct"},
+                                                             {"dezember", "dec"},
+                                                             {"mrz", "mar"},
+                                                             {"okt", "oct"},
+                                                             {"dez", "dec"}});
+
+/// Hours ahead of UTC. The time zone database cannot tell these, because abbreviations are not
+/// unique: here, CST is that of North America, and IST that of India.
+constexpr auto kZoneOffsets_h = std::to_array<std::pair<std::string_view, double>>(
+    {{"", 0},     {"z", 0},      {"utc", 0},   {"gmt", 0},   {"wet", 0},   {"bst", 1},  {"cet", 1},
+     {"mez", 1},  {"west", 1},   {"cest", 2},  {"mesz", 2},  {"eet", 2},   {"eest", 3}, {"kst", 9},
+     {"jst", 9},  {"est", -5},   {"edt", -4},  {"cst", -6},  {"cdt", -5},  {"mst", -7}, {"mdt", -6},
+     {"pst", -8}, {"pdt", -7},   {"brt", -3},  {"msk", 3},   {"ist", 5.5}, {"sgt", 8},  {"hkt", 8},
+     {"awst", 8}, {"acst", 9.5}, {"aest", 10}, {"aedt", 11}, {"nzst", 12}, {"nzdt", 13}});
+
+std::string with_standard_date_words(std::string_view text) {
+  std::string folded = fold_text(text);
+  for (const auto& [word, standard] : kDateWords) {
+    if (const std::size_t at = folded.find(word); at != std::string::npos)
+      folded.replace(at, word.size(), standard);
   }
-  return 0;
+  return folded;
 }
 
-/// Returns the UTC offset of a time zone abbreviation. A table may mix summer and winter time.
-/// CST is that of North America, and IST that of India.
-std::optional<double> utc_offset_hours(const std::string& word) {
-  constexpr std::array<std::pair<const char*, double>, 33> kZones{
-      {{"z", 0},     {"utc", 0},   {"gmt", 0},  {"wet", 0},  {"bst", 1},    {"cet", 1},
-       {"mez", 1},   {"west", 1},  {"cest", 2}, {"mesz", 2}, {"eet", 2},    {"eest", 3},
-       {"kst", 9},   {"jst", 9},   {"est", -5}, {"edt", -4}, {"cst", -6},   {"cdt", -5},
-       {"mst", -7},  {"mdt", -6},  {"pst", -8}, {"pdt", -7}, {"brt", -3},   {"msk", 3},
-       {"ist", 5.5}, {"sgt", 8},   {"hkt", 8},  {"awst", 8}, {"acst", 9.5}, {"aest", 10},
-       {"aedt", 11}, {"nzst", 12}, {"nzdt", 13}}};
-  for (const auto& [name, hours] : kZones) {
-    if (word == name) return hours;
+std::string_view without_leading(std::string_view chars, std::string_view text) {
+  return text.substr(std::min(text.find_first_not_of(chars), text.size()));
+}
+
+/// Reads `value` from the start of `text`, and returns the rest; nullopt if `format` does not fit.
+template <class Value>
+std::optional<std::string_view> scan_chrono(std::string_view text, const char* format, Value& value,
+                                            std::chrono::minutes* offset = nullptr) {
+  std::ispanstream in(text);
+  if (!std::chrono::from_stream(in, format, value, static_cast<std::string*>(nullptr), offset))
+    return std::nullopt;
+  return text.substr(text.size() - static_cast<std::size_t>(in.rdbuf()->in_avail()));
+}
+
+/// Parses "", "cest", "+02:00", "utc+09" or "+0000 utc".
+std::optional<double> parse_utc_offset_s(std::string_view zone) {
+  zone = without_leading(" ", zone);
+  const auto named = std::ranges::find(kZoneOffsets_h, zone, [](const auto& z) { return z.first; });
+  if (named != kZoneOffsets_h.end()) return 3600.0 * named->second;
+  if (zone.starts_with("utc") || zone.starts_with("gmt")) zone.remove_prefix(3);
+  if (!zone.starts_with('+') && !zone.starts_with('-')) return std::nullopt;
+  // The library reads an offset only together with a time.
+  const std::string midnight = fmt::format("0{}", zone.substr(0, zone.find(' ')));
+  for (const char* format : {"%H%Ez", "%H%z"}) {
+    std::chrono::hours hour{};
+    std::chrono::minutes offset{};
+    if (scan_chrono(midnight, format, hour, &offset) == "")
+      return 60.0 * static_cast<double>(offset.count());
   }
   return std::nullopt;
 }
 
-bool is_filler_word(const std::string& word) {
-  constexpr std::array kWords{
-      "t",      "st",     "nd",  "rd",  "th",     "of",     "at",     "um",     "uhr",
-      "den",    "der",    "am",  "on",  "the",    "년",     "월",     "일",     "mon",
-      "tue",    "wed",    "thu", "fri", "sat",    "sun",    "mo",     "di",     "mi",
-      "do",     "fr",     "sa",  "so",  "월요일", "화요일", "수요일", "목요일", "금요일",
-      "토요일", "일요일", "화",  "수",  "목",     "금",     "토"};
-  if (std::find(kWords.begin(), kWords.end(), word) != kWords.end()) return true;
-  return word.ends_with("day") || word.ends_with("tag") || word == "mittwoch";
+std::optional<double> scan_time_of_day_s(std::string_view text,
+                                         std::span<const char* const> formats) {
+  for (const char* format : formats) {
+    std::chrono::nanoseconds time{};
+    const auto zone = scan_chrono(text, format, time);
+    if (const auto offset_s = zone ? parse_utc_offset_s(*zone) : std::nullopt)
+      return std::chrono::duration<double>(time).count() - *offset_s;
+  }
+  return std::nullopt;
 }
 
-class DateParser {
- public:
-  explicit DateParser(std::string_view text) : text_(text) {}
+std::optional<Timestamp> scan_date(std::string_view text, const char* date_format,
+                                   std::span<const char* const> time_formats) {
+  using namespace std::chrono_literals;
+  std::chrono::year_month_day date{};
+  const auto rest = scan_chrono(text, date_format, date);
+  // %Y also accepts "24", as a year in the first century.
+  if (!rest || date.year() < 1800y) return std::nullopt;
+  const auto day = std::chrono::sys_days(date).time_since_epoch();
+  const double day_s = std::chrono::duration<double>(day).count();
+  if (rest->empty()) return Timestamp{day_s, false};
+  const auto time_s = scan_time_of_day_s(without_leading(" t,.:@", *rest), time_formats);
+  return time_s ? std::optional(Timestamp{day_s + *time_s, true}) : std::nullopt;
+}
 
-  std::optional<double> parse_time_only() {
-    if (!scan_fields() || field_count_ > 0 || !has_time_of_day_ || numeric_timestamp_s_ ||
-        month_ > 0)
-      return std::nullopt;
-    return time_of_day_s();
+/// The ranges cover the years 1954 to 2119 for serial dates, and 2001 to 2103 for Unix times.
+std::optional<Timestamp> timestamp_of_number(double number) {
+  constexpr double kSerialDateOfUnixEpoch = 25569.0;
+  if (number >= 2e4 && number < 8e4) {
+    return Timestamp{std::round((number - kSerialDateOfUnixEpoch) * 86400.0),
+                     number != std::floor(number)};
   }
-
-  ParsedDate parse() {
-    ParsedDate date;
-    if (!scan_fields() || field_count_ > 3 || (field_count_ == 0 && !numeric_timestamp_s_))
-      return date;
-    const double since_midnight_s = time_of_day_s();
-    date.has_time_of_day = has_time_of_day_;
-    for (std::size_t i = 0; i < kDateOrderCount; ++i) {
-      const auto days =
-          numeric_timestamp_s_ ? std::nullopt : epoch_days_assuming(static_cast<DateOrder>(i));
-      if (days) {
-        date.unix_time_by_order_s[i] =
-            *days * kCalendarDay_s + since_midnight_s - 3600.0 * utc_offset_h_;
-      }
-      if (numeric_timestamp_s_) date.unix_time_by_order_s[i] = numeric_timestamp_s_;
-    }
-    return date;
-  }
-
- private:
-  static constexpr std::string_view kSeparators = " -/.,@()";
-  enum class Meridiem : unsigned char { none, am, pm };
-  struct DateField {
-    int value = 0;
-    int digit_count = 0;
-  };
-
-  double time_of_day_s() const {
-    const int hour =
-        meridiem_ == Meridiem::none ? hour_ : hour_ % 12 + (meridiem_ == Meridiem::pm ? 12 : 0);
-    return 3600.0 * hour + 60.0 * minute_ + second_;
-  }
-
-  bool is_digit_at(std::size_t pos) const {
-    return pos < text_.size() && text_[pos] >= '0' && text_[pos] <= '9';
-  }
-
-  bool scan_fields() {
-    while (pos_ < text_.size()) {
-      const char c = text_[pos_];
-      if (is_digit_at(pos_)) {
-        if (!consume_number()) return false;
-      } else if (kSeparators.contains(c) || (c == ':' && field_count_ > 1 && !has_time_of_day_)) {
-        if (has_time_of_day_ && c == '-' && is_digit_at(pos_ + 1) && !consume_utc_offset(-1.0))
-          return false;
-        if (c != ' ' && text_.find_first_not_of(' ') == pos_) return false;
-        if (field_count_ == 1 && c == '.') has_dot_separator_ = true;
-        if (pos_ < text_.size() && text_[pos_] == c) ++pos_;
-      } else if (c == '+' && has_time_of_day_) {
-        if (!consume_utc_offset(1.0)) return false;
-      } else if (!consume_word()) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  bool consume_number() {
-    const std::size_t begin = pos_;
-    double value = 0.0;
-    while (is_digit_at(pos_)) value = 10 * value + (text_[pos_++] - '0');
-    std::size_t digit_count = pos_ - begin;
-    if ((digit_count == 12 || digit_count == 14) && field_count_ == 0) {  // 20240301233000
-      value = std::floor(value / (digit_count == 12 ? 1e4 : 1e6));
-      digit_count = 8;
-      pos_ = begin + digit_count;
-    } else if ((digit_count == 4 || digit_count == 6) && field_count_ == 3 && !has_time_of_day_) {
-      pos_ = begin;
-      return consume_compact_time_of_day();
-    }
-    if (pos_ < text_.size() &&
-        (text_[pos_] == ':' || (text_[pos_] == 'h' && is_digit_at(pos_ + 2) && digit_count == 2)) &&
-        !has_time_of_day_ && digit_count <= 2) {  // 08:30 or 08h30
-      return consume_time_of_day(static_cast<int>(value));
-    }
-    if (digit_count == 8 && field_count_ == 0) {  // compact date, such as 20240301
-      const int date = static_cast<int>(value);
-      fields_ = {{{date / 10000, 4}, {date / 100 % 100, 2}, {date % 100, 2}, {}}};
-      field_count_ = 3;
-      return true;
-    }
-    if (digit_count > 4 && field_count_ == 0)
-      return consume_serial_date_or_unix_time(value, digit_count);
-    if (field_count_ == fields_.size() || digit_count > 4) return false;
-    fields_[field_count_++] = {static_cast<int>(value), static_cast<int>(digit_count)};
-    return true;
-  }
-
-  /// Reads a spreadsheet serial date (days since 1899-12-30), or a Unix timestamp in s or ms.
-  bool consume_serial_date_or_unix_time(double value, std::size_t digit_count) {
-    if (pos_ < text_.size() && (text_[pos_] == '.' || text_[pos_] == ',')) {
-      double place_value = 0.1;
-      for (++pos_; is_digit_at(pos_); ++pos_, place_value /= 10)
-        value += place_value * (text_[pos_] - '0');
-      has_time_of_day_ = true;
-    }
-    if (pos_ < text_.size()) return false;
-    if (digit_count == 5 && value >= 20000 && value < 80000) {
-      numeric_timestamp_s_ = std::round((value - 25569.0) * kCalendarDay_s);
-    } else if (digit_count == 10 && value < 4.2e9) {
-      numeric_timestamp_s_ = value;
-      has_time_of_day_ = true;
-    } else if (digit_count == 13 && value < 4.2e12) {
-      numeric_timestamp_s_ = value / 1000.0;
-      has_time_of_day_ = true;
-    }
-    return numeric_timestamp_s_.has_value();
-  }
-
-  int consume_two_digits() {
-    int value = 0;
-    for (int i = 0; i < 2 && is_digit_at(pos_); ++i) value = 10 * value + (text_[pos_++] - '0');
-    return value;
-  }
-
-  bool consume_compact_time_of_day() {
-    hour_ = consume_two_digits();
-    minute_ = consume_two_digits();
-    second_ = consume_two_digits();
-    has_time_of_day_ = true;
-    return hour_ <= 24 && minute_ < 60 && second_ < 61;
-  }
-
-  bool consume_time_of_day(int hour) {
-    hour_ = hour;
-    has_time_of_day_ = true;
-    ++pos_;
-    minute_ = consume_two_digits();
-    if (pos_ < text_.size() && text_[pos_] == ':') {
-      ++pos_;
-      second_ = consume_two_digits();
-      if (pos_ + 1 < text_.size() && (text_[pos_] == '.' || text_[pos_] == ',') &&
-          is_digit_at(pos_ + 1)) {
-        double place_value = 0.1;
-        for (++pos_; is_digit_at(pos_); ++pos_, place_value /= 10)
-          second_ += place_value * (text_[pos_] - '0');
-      }
-    }
-    return hour_ <= 24 && minute_ < 60 && second_ < 61;
-  }
-
-  /// Reads an offset such as "+09:00", "-0500" or "+00". Returns false if it is out of range.
-  bool consume_utc_offset(double sign) {
-    ++pos_;
-    const int hours = consume_two_digits();
-    if (pos_ < text_.size() && text_[pos_] == ':') ++pos_;
-    utc_offset_h_ = sign * (hours + consume_two_digits() / 60.0);
-    return hours <= 14;
-  }
-
-  bool consume_word() {
-    const std::size_t begin = pos_;
-    while (pos_ < text_.size() && !is_digit_at(pos_) && text_[pos_] != ':' && text_[pos_] != '+' &&
-           kSeparators.find(text_[pos_]) == std::string_view::npos) {
-      ++pos_;
-    }
-    if (pos_ == begin) return false;
-    const std::string word = fold_text(text_.substr(begin, pos_ - begin));
-    // "a.m." and "p.m." arrive as two words, because '.' is a separator.
-    if (has_time_of_day_ && (word == "p" || word == "a")) {
-      meridiem_ = word == "p" ? Meridiem::pm : Meridiem::am;
-      return true;
-    }
-    if (word == "m" && meridiem_ != Meridiem::none) return true;
-    if (word == "pm" || word == "오후") meridiem_ = Meridiem::pm;
-    if ((word == "am" && has_time_of_day_) || word == "오전") meridiem_ = Meridiem::am;
-    if (meridiem_ != Meridiem::none && (word.size() == 2 || word.starts_with("오"))) return true;
-    if (word == "시" || word == "분" || word == "초") return apply_korean_time_unit(word);
-    if (const int month = month_from_name(word); month > 0 && month_ == 0) {
-      month_ = month;
-      return true;
-    }
-    if (has_time_of_day_) {
-      if (const auto zone = utc_offset_hours(word)) {
-        utc_offset_h_ = *zone;
-        return true;
-      }
-    }
-    return is_filler_word(word);
-  }
-
-  /// Turns the last date field into the hour, minute or second that `word` names: "23시 30분".
-  bool apply_korean_time_unit(const std::string& word) {
-    if (field_count_ == 0) return false;
-    const int value = fields_[--field_count_].value;
-    has_time_of_day_ = true;
-    if (word == "시") hour_ = value;
-    if (word == "분") minute_ = value;
-    if (word == "초") second_ = value;
-    return true;
-  }
-
-  static int four_digit_year(const DateField& year) {
-    // As in spreadsheets, two-digit years fall in a fixed window, here 1970 to 2069.
-    return year.digit_count > 2 ? year.value : year.value + (year.value < 70 ? 2000 : 1900);
-  }
-
-  std::optional<double> epoch_days_assuming(DateOrder order) const {
-    if (month_ > 0) {
-      if (field_count_ != 2) return std::nullopt;
-      const bool is_year_first = fields_[0].digit_count == 4;
-      const DateField& year = fields_[is_year_first ? 0 : 1];
-      const DateField& day = fields_[is_year_first ? 1 : 0];
-      return year.digit_count < 2 ? std::nullopt
-                                  : days_since_epoch(four_digit_year(year), month_, day.value);
-    }
-    if (field_count_ != 3) return std::nullopt;
-    const DateField& a = fields_[0];
-    const DateField& b = fields_[1];
-    const DateField& c = fields_[2];
-    if (a.digit_count == 4) return days_since_epoch(a.value, b.value, c.value);
-    if (order == DateOrder::year_first) {
-      return a.digit_count == 2 && c.digit_count <= 2
-                 ? days_since_epoch(four_digit_year(a), b.value, c.value)
-                 : std::nullopt;
-    }
-    if (c.digit_count != 2 && c.digit_count != 4) return std::nullopt;
-    // A date with dots, such as 1.3.2024, never has the month first.
-    if (order == DateOrder::month_first) {
-      return has_dot_separator_ ? std::nullopt
-                                : days_since_epoch(four_digit_year(c), a.value, b.value);
-    }
-    return days_since_epoch(four_digit_year(c), b.value, a.value);
-  }
-
-  std::string_view text_;
-  std::size_t pos_ = 0;
-  std::array<DateField, 4> fields_{};  ///< the fourth briefly holds a Korean hour, minute or second
-  std::size_t field_count_ = 0;
-  int month_ = 0;
-  int hour_ = 0;
-  int minute_ = 0;
-  double second_ = 0.0;
-  double utc_offset_h_ = 0.0;
-  bool has_time_of_day_ = false;
-  Meridiem meridiem_ = Meridiem::none;
-  bool has_dot_separator_ = false;
-  std::optional<double> numeric_timestamp_s_;
-};
+  if (number >= 1e9 && number < 4.2e9) return Timestamp{number, true};
+  if (number >= 1e12 && number < 4.2e12) return Timestamp{number / 1000.0, true};
+  return std::nullopt;
+}
 
 }  // namespace
 
-ParsedDate parse_date(std::string_view text) { return DateParser(text).parse(); }
+std::optional<Timestamp> parse_date(std::string_view text, DateOrder order) {
+  const std::size_t leading_digits = text.size() - without_leading("0123456789", text).size();
+  if (leading_digits == 8 || leading_digits == 14)  // ISO 8601's basic format
+    return scan_date(fold_text(text), "%Y%m%d", std::array{"%H%M%S", "%T", "%R"});
+  if (leading_digits > 4) {
+    const DecimalMark mark = text.contains(',') ? DecimalMark::comma : DecimalMark::point;
+    return parse_cell_number(text, mark).and_then(timestamp_of_number);
+  }
+  const std::string standard = with_standard_date_words(text);
+  for (const DateFormat& format : kDateFormats) {
+    // Streams are slow, so look for the character after the first field before trying one.
+    const char separator = format.pattern[2];
+    if (format.order.value_or(order) != order || !standard.contains(separator)) continue;
+    if (const auto timestamp = scan_date(standard, format.pattern, kTimeFormats)) return timestamp;
+  }
+  return std::nullopt;
+}
+
+std::optional<Timestamp> parse_date_in_any_order(std::string_view text) {
+  for (const DateOrder order : kDateOrders) {
+    if (const auto timestamp = parse_date(text, order)) return timestamp;
+  }
+  return std::nullopt;
+}
+
 std::optional<double> parse_time_of_day(std::string_view text) {
-  return DateParser(text).parse_time_only();
+  return scan_time_of_day_s(with_standard_date_words(text), kTimeFormats);
 }
 
 std::string format_long_date(double unix_s) {

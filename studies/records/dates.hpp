@@ -1,4 +1,4 @@
-// Parses dates and times of day in the formats that people, spreadsheets and databases use.
+// Parses dates and times of day in the formats that spreadsheets, databases and logs write.
 #pragma once
 
 #include <array>
@@ -8,28 +8,24 @@
 
 namespace nines {
 
-/// The order of the fields in an all-numeric date such as 3/4/24.
+/// The order of the fields in a date such as 3/4/24. A date that begins with a four-digit year, or
+/// has the name of a month, is the same in every order.
 enum class DateOrder : unsigned char { year_first, day_first, month_first };
-constexpr std::size_t kDateOrderCount = 3;
+inline constexpr std::array kDateOrders{DateOrder::year_first, DateOrder::day_first,
+                                        DateOrder::month_first};
 
-/// A date as Unix time under each `DateOrder`; nullopt where that order gives no valid date.
-struct ParsedDate {
-  std::array<std::optional<double>, kDateOrderCount> unix_time_by_order_s;
+struct Timestamp {
+  double unix_s = 0.0;
   bool has_time_of_day = false;
-
-  std::optional<double> unix_time_assuming(DateOrder order) const {
-    return unix_time_by_order_s[static_cast<std::size_t>(order)];
-  }
-  bool is_valid() const {
-    return unix_time_by_order_s[0] || unix_time_by_order_s[1] || unix_time_by_order_s[2];
-  }
 };
 
-/// Parses formats such as 2024-03-01, 1.3.2024 23:30, 3/1/24 11:30 PM, 1 March 2024, 2024년 3월 1일
-/// and 2024-03-01T12:00:00Z, as well as spreadsheet serial dates and Unix timestamps.
-ParsedDate parse_date(std::string_view text);
+/// Parses a date with an optional time of day and zone, a spreadsheet's serial date, or a Unix time
+/// in s or ms. A time without a zone is UTC.
+std::optional<Timestamp> parse_date(std::string_view text, DateOrder order = DateOrder::year_first);
+/// Parses a date in the first order in which it is valid.
+std::optional<Timestamp> parse_date_in_any_order(std::string_view text);
 
-/// Parses a time without a date, such as 23:30 or 8:00 PM. Returns seconds since midnight.
+/// Parses a time without a date, such as 23:30 or 8:00 PM. Returns seconds since midnight in UTC.
 std::optional<double> parse_time_of_day(std::string_view text);
 
 /// Formats a Unix time as an unambiguous date for messages: "1 March 2024".

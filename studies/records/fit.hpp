@@ -2,7 +2,7 @@
 // is an observed end of a lifetime: a failure, or the completion of a repair.
 //
 // This folder implements `nines fit`. Start with table.hpp, which reads lifetimes from a CSV file,
-// then this header. format.hpp presents the fits; the other files serve table.cpp.
+// then this header. format.hpp presents the fits; record_table.hpp serves table.cpp and history/.
 #pragma once
 
 #include <optional>

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "studies/records/columns.hpp"
 #include "studies/records/fit.hpp"
+#include "studies/records/record_table.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {

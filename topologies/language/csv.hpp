@@ -76,7 +76,6 @@ class CsvTable {
 
 /// Returns the first byte that shows another encoding than UTF-8, if any.
 std::optional<SourceSpan> find_foreign_encoding(std::string_view text);
-inline constexpr const char* kEncodingHint = "save the table as UTF-8; in Excel, as \"CSV UTF-8\"";
 
 /// Returns the format of a file that is not a text table, e.g. "an Excel workbook"; otherwise "".
 std::string detect_non_csv_format(std::string_view text);

@@ -94,16 +94,6 @@ std::optional<double> parse_unit_suffix(std::string_view word) {
   return std::nullopt;
 }
 
-/// Returns true for units of usage, such as km or cycles, which cannot be converted to time.
-bool is_distance_or_cycle_unit(std::string_view word) {
-  constexpr std::array kUsageUnits{
-      "km",         "kms",         "miles",        "mile",   "mi",    "cycles",
-      "cycle",      "kcycles",     "revolutions",  "revs",   "rev",   "ops",
-      "operations", "flights",     "landings",     "starts", "steps", "ticks",
-      "zyklen",     "lastwechsel", "schaltspiele", "주기",   "회"};
-  return std::find(kUsageUnits.begin(), kUsageUnits.end(), word) != kUsageUnits.end();
-}
-
 std::string_view last_bracketed_text(std::string_view name) {
   const std::size_t open = name.find_last_of("([");
   if (open == std::string_view::npos) return {};
@@ -274,7 +264,7 @@ std::optional<double> seconds_per_unit(std::string_view word) {
   return found == seconds_by_unit_name().end() ? std::nullopt : std::optional(found->second);
 }
 
-ColumnHeaderTimeUnit parse_header_unit(std::string_view name) {
+std::optional<double> parse_header_unit_s(std::string_view name) {
   const std::vector<std::string> bracketed = split_folded_words(last_bracketed_text(name));
   const std::vector<std::string> words = bracketed.empty() ? split_folded_words(name) : bracketed;
   const auto find_unit = [](const std::vector<std::string>& candidates) -> std::optional<double> {
@@ -295,22 +285,13 @@ ColumnHeaderTimeUnit parse_header_unit(std::string_view name) {
   if (!unit && !bracketed.empty() && bracketed[0] == "시간") unit = kHour_s;
   if (!unit && !bracketed.empty())
     unit = find_unit(split_folded_words(name.substr(0, name.find_last_of("(["))));
-  if (unit) {
-    const auto is_thousand = [](const std::string& word) {
-      return word == "thousand" || word == "thousands" || word == "tausend" || word == "천";
-    };
-    const std::vector<std::string> all_words = split_folded_words(name);
-    const bool in_thousands =
-        std::any_of(all_words.begin(), all_words.end(), is_thousand) ||
-        std::find(bracketed.begin(), bracketed.end(), "1000") != bracketed.end();
-    return {*unit * (in_thousands ? 1000.0 : 1.0), {}};
-  }
-  if (!bracketed.empty() && bracketed.size() == 1 && bracketed[0].size() <= 12)
-    return {{}, bracketed[0]};
-  for (const std::string& word : words) {
-    if (is_distance_or_cycle_unit(word)) return {{}, word};
-  }
-  return {};
+  if (!unit) return std::nullopt;
+  const auto is_thousand = [](const std::string& word) {
+    return word == "thousand" || word == "thousands" || word == "tausend" || word == "천";
+  };
+  const bool in_thousands = std::ranges::any_of(split_folded_words(name), is_thousand) ||
+                            std::ranges::contains(bracketed, "1000");
+  return *unit * (in_thousands ? 1000.0 : 1.0);
 }
 
 std::optional<CellDuration> parse_cell_duration(std::string_view text, DecimalMark mark,

@@ -33,12 +33,8 @@ class DecimalMarkDetector {
 /// Returns the length of a time unit, given its lower-case English, German or Korean name: "hrs".
 std::optional<double> seconds_per_unit(std::string_view word);
 
-/// The time unit in a column header such as "age_hrs", "Alter (Tage)" or "thousands of hours".
-struct ColumnHeaderTimeUnit {
-  std::optional<double> unit_s;
-  std::string unknown_unit;  ///< a word that looks like a unit, but is no known time unit
-};
-ColumnHeaderTimeUnit parse_header_unit(std::string_view name);
+/// Returns the time unit in a header such as "age_hrs", "Alter (Tage)" or "thousands of hours".
+std::optional<double> parse_header_unit_s(std::string_view name);
 
 struct CellDuration {
   double seconds_or_bare_number = 0.0;  ///< in seconds if `has_unit`, otherwise the bare number

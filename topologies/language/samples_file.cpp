@@ -69,13 +69,13 @@ class DurationSampleReader {
     if (has_header && first_row + 1 < table_.row_count()) {
       std::vector<std::size_t> duration_columns;
       for (std::size_t c = 0; c < table_.column_count(first_row); ++c) {
-        const auto unit = parse_header_unit(table_.cell(first_row, c).text).unit_s;
+        const auto unit = parse_header_unit_s(table_.cell(first_row, c).text);
         if (has_duration(first_row + 1, c, unit)) duration_columns.push_back(c);
       }
       const bool is_in_first = std::count(duration_columns.begin(), duration_columns.end(), 0U) > 0;
       if (!is_in_first && duration_columns.size() == 1) column = duration_columns[0];
     }
-    if (has_header) column_unit_s_ = parse_header_unit(table_.cell(first_row, column).text).unit_s;
+    if (has_header) column_unit_s_ = parse_header_unit_s(table_.cell(first_row, column).text);
     for (std::size_t r = first_row + (has_header ? 1 : 0); r < table_.row_count(); ++r) {
       const CsvCell cell = table_.cell(r, column);
       if (cell.text.empty() || is_comment(r)) continue;

@@ -11,6 +11,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "studies/records/dates.hpp"
 #include "studies/records/history/records.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -216,7 +217,7 @@ class JsonRecordReader {
   void add_pod(const JsonNode& pod) {
     kind_ = RecordKind::pods;
     const auto time_at = [](const JsonNode& node, const char* pointer) {
-      return parse_date(string_at(node, pointer)).unix_time_assuming(DateOrder::year_first);
+      return parse_date(string_at(node, pointer)).transform([](Timestamp t) { return t.unix_s; });
     };
     const std::string space = string_at(pod, "/metadata/namespace");
     const std::string name = (space.empty() ? "" : space + "/") + string_at(pod, "/metadata/name");

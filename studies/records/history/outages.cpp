@@ -8,6 +8,7 @@
 #include <fmt/chrono.h>
 
 #include "engine/base/lists.hpp"
+#include "studies/records/dates.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -17,8 +18,7 @@ namespace {
 double parse_period_limit(const char* option, const std::string& text, double if_empty) {
   if (text.empty()) return if_empty;
   if (text == "now") return static_cast<double>(std::time(nullptr));
-  if (const auto time_s = parse_date(text).unix_time_assuming(DateOrder::year_first))
-    return *time_s;
+  if (const auto date = parse_date(text)) return date->unix_s;
   throw std::invalid_argument(fmt::format(
       "{0}: '{1}' is not a valid date\nhint: write {0} 2025-01-01, or 2025-01-01T14:05Z", option,
       text));

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "studies/records/columns.hpp"
+#include "studies/records/record_table.hpp"
 
 namespace nines::history {
 

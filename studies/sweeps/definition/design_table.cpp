@@ -18,8 +18,6 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxRowsAboveHeader = 20;
-
 YamlValue scalar_at(std::string text, SourceSpan span) {
   return {.kind = YamlValue::Kind::scalar, .text = std::move(text), .span = span};
 }
@@ -58,16 +56,22 @@ std::string spelled_as_in(const std::vector<std::string>& known, const std::stri
   return *std::ranges::find(known, folded, folded_name);
 }
 
-/// Returns the cells of a header, without the "# " that NumPy writes before it.
-std::vector<CsvCell> header_cells(const CsvTable& csv, std::size_t row) {
-  std::vector<CsvCell> cells;
-  for (std::size_t c = 0; c < csv.column_count(row); ++c) cells.push_back(csv.cell(row, c));
-  if (cells.front().text == "#" && csv.separator() == ' ') {
-    cells.erase(cells.begin());
-  } else if (cells.front().text.starts_with("# ")) {
-    cells.front().text.remove_prefix(2);
+std::vector<std::string> spelled_as_in(const std::vector<std::string>& known,
+                                       const std::vector<CsvCell>& cells) {
+  std::vector<std::string> names;
+  for (const CsvCell& cell : cells) names.push_back(spelled_as_in(known, std::string(cell.text)));
+  return names;
+}
+
+/// True for the `given` names in any order, and for the column numbers that pandas and R write.
+bool is_header_for(const std::vector<std::string>& given, const std::vector<CsvCell>& cells) {
+  const std::vector<std::string> names = spelled_as_in(given, cells);
+  bool is_numbering = names.size() > 1;
+  for (std::size_t c = 0; c < names.size(); ++c) {
+    is_numbering =
+        is_numbering && (names[c] == std::to_string(c) || names[c] == fmt::format("V{}", c + 1));
   }
-  return cells;
+  return is_numbering || std::ranges::is_permutation(names, given);
 }
 
 bool takes_number(const Parameter* key) {
@@ -99,25 +103,11 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const LoadRe
       of_study_(of_study),
       of_table_(of_table) {
   const SourceSpan file_span = settings_.find("file")->span;
-  if (const std::string format = detect_non_csv_format(text); !format.empty()) {
-    of_study_.add_error(file_span, Message("the table is {}; expected CSV", format),
-                        "save it as CSV");
-    return;
-  }
-  if (const auto byte = find_foreign_encoding(text)) {
-    of_table_.add_error(*byte, "the table is not UTF-8",
-                        "save the table as UTF-8; in Excel, as \"CSV UTF-8\"");
-    return;
-  }
   const YamlValue* const names = settings_.find("columns");
-  const CsvTable csv(text,
-                     names_in(names).size() > 1 ? CommaRole::separator : CommaRole::decimal_mark);
-  if (csv.unclosed_quote()) {
-    of_table_.add_error(*csv.unclosed_quote(), "this quote is never closed");
-    return;
-  }
-  if (csv.row_count() > 0)
-    read_rows(csv, names != nullptr ? use_given_names(csv, *names) : read_header(csv), text);
+  const DataTable table(text, layout_for(names_in(names)), of_table_);
+  if (!of_table_.empty()) return;
+  names != nullptr ? use_given_names(table, *names) : use_header(table);
+  read_rows(table, text);
   if (!of_table_.empty()) return;
   if (lines_.empty() || lines_.size() > kMaxDesigns) {
     of_study_.add_error(file_span, Message("the table has {} designs; expected 1 to {}",
@@ -126,7 +116,7 @@ DesignTable::DesignTable(const std::string& text, YamlValue& study, const LoadRe
   }
   Diagnostics& of_names = names != nullptr ? of_study_ : of_table_;
   classify_columns(of_names);
-  const std::optional<DecimalMark> evident_mark = detect_decimal_mark(csv.separator());
+  const std::optional<DecimalMark> evident_mark = detect_decimal_mark(table);
   const DecimalMark mark = evident_mark.value_or(DecimalMark::point);
   if (!of_table_.empty() || !of_study_.empty()) return;
   for (Column& column : columns_) {
@@ -166,72 +156,67 @@ DesignTable::Column DesignTable::column_named(const std::string& name, SourceSpa
   return names_input(split.name) ? split : whole;
 }
 
-/// Takes the first row that names an input as the header. Returns the first row of data.
-std::size_t DesignTable::read_header(const CsvTable& csv) {
-  for (std::size_t row = 0; row < std::min(csv.row_count(), kMaxRowsAboveHeader); ++row) {
-    columns_.clear();
-    for (const CsvCell& cell : header_cells(csv, row))
-      columns_.push_back(column_named(std::string(cell.text), cell.span));
-    if (std::ranges::none_of(columns_, [&](const Column& c) { return names_input(c.name); }))
-      continue;
-    // R's write.table gives the column of row names no cell in the header.
-    if (row + 1 < csv.row_count() && csv.column_count(row + 1) == columns_.size() + 1 &&
-        csv.cell(row + 1, 0).is_quoted)
-      columns_.insert(columns_.begin(), {"", columns_.front().span});
-    return row + 1;
-  }
-  of_table_.add_error(csv.cell(0, 0).span,
+/// Without `given_names`, the header is the first row that names an input.
+TableLayout DesignTable::layout_for(const std::vector<std::string>& given_names) const {
+  const auto is_input = [this](const CsvCell& cell) {
+    return names_input(column_named(std::string(cell.text), cell.span).name);
+  };
+  const auto is_header = [=](const std::vector<CsvCell>& cells) {
+    return given_names.empty() ? std::ranges::any_of(cells, is_input)
+                               : is_header_for(given_names, cells);
+  };
+  return {.is_header = is_header,
+          .given_column_count = given_names.size(),
+          .comma = given_names.size() > 1 ? CommaRole::separator : CommaRole::decimal_mark};
+}
+
+void DesignTable::use_header(const DataTable& table) {
+  for (const CsvCell& cell : table.header())
+    columns_.push_back(column_named(std::string(cell.text), cell.span));
+  if (table.column_count() == 0 ||
+      std::ranges::any_of(columns_, [&](const Column& c) { return names_input(c.name); }))
+    return;
+  of_table_.add_error(columns_.empty() ? table.cell(0, 0).span : columns_.front().span,
                       "no column names a factor of the study or a key path of the topology",
                       "if the file has no header, name its columns in the study: table: {file: …, "
                       "columns: [a, b]}");
-  return csv.row_count();
 }
 
-/// Returns the first row of data. Reports a header of other names, which would become a design.
-std::size_t DesignTable::use_given_names(const CsvTable& csv, const YamlValue& names) {
+void DesignTable::use_given_names(const DataTable& table, const YamlValue& names) {
   const std::vector<std::string> given = names_in(&names);
   for (const std::string& name : given) columns_.push_back(column_named(name, names.span));
-  std::vector<std::string> first;
-  for (const CsvCell& cell : header_cells(csv, 0))
-    first.push_back(spelled_as_in(given, std::string(cell.text)));
-  if (first == given) return 1;
-  bool is_numbering = first.size() > 1;
-  for (std::size_t c = 0; c < first.size(); ++c) {
-    is_numbering =
-        is_numbering && (first[c] == std::to_string(c) || first[c] == fmt::format("V{}", c + 1));
-  }
-  if (is_numbering || (first.size() == given.size() && std::ranges::is_permutation(first, given))) {
-    of_table_.add_error(csv.cell(0, 0).span,
-                        "this row looks like a header, but 'columns' gives other names",
-                        "remove the row, or remove 'columns' and put the names here");
-  }
-  return 0;
+  if (table.header().empty() || spelled_as_in(given, table.header()) == given) return;
+  of_table_.add_error(table.header().front().span,
+                      "this row looks like a header, but 'columns' gives other names",
+                      "remove the row, or remove 'columns' and put the names here");
 }
 
-void DesignTable::read_rows(const CsvTable& csv, std::size_t first_row, const std::string& text) {
+void DesignTable::read_rows(const DataTable& table, const std::string& text) {
   const SourceText source("", text);
-  for (std::size_t row = first_row; row < csv.row_count() && of_table_.empty(); ++row) {
-    const CsvCell first = csv.cell(row, 0);
-    std::size_t width = csv.column_count(row);
-    while (width > 0 && csv.cell(row, width - 1).text.empty()) --width;
-    // "#12" may identify a row, and "#N/A" stand for a value.
-    const bool is_comment = !first.is_quoted && first.text.starts_with('#') &&
-                            (first.text == "#" || csv.column_count(row) != columns_.size());
-    bool repeats_header = first_row > 0;
-    for (std::size_t c = 0; repeats_header && c < csv.column_count(row); ++c)
-      repeats_header = csv.cell(row, c).text == csv.cell(first_row - 1, c).text;
-    if (is_comment || repeats_header) continue;
-    // As a design, a title or a footnote would shift the rows. A short row only lacks values.
-    const bool is_remark = csv.column_count(row) == 1 || (lines_.empty() && first_row == 0);
-    if (width > columns_.size() || (is_remark && width < columns_.size())) {
+  if (table.second_table()) {
+    of_table_.add_error(*table.second_table(), "another table begins here",
+                        "save it in a separate file");
+  }
+  for (const CsvCell& comment : table.comments()) {
+    if (!comment.text.starts_with('#'))
+      warnings_.add_warning(comment.span, "this row is skipped as a comment", {});
+  }
+  for (std::size_t row = 0; row < table.row_count() && of_table_.empty(); ++row) {
+    const std::vector<CsvCell> cells = table.cells(row);
+    const CsvCell& first = cells.front();
+    // As a design, a title would shift the rows. A short row only lacks values.
+    const bool is_remark = cells.size() == 1 || (row == 0 && table.header().empty());
+    if (is_remark && table.cell(row, columns_.size() - 1).text.empty() && columns_.size() > 1) {
       of_table_.add_error(
-          first.span, Message("the row has {} cells; expected {}", width, columns_.size()),
+          first.span,
+          Message("the row has {} cells; expected {}", count_filled(cells), columns_.size()),
           "give each column a name, and put quotes around cells that contain the separator");
     } else if (!first.is_quoted && is_totals_row_label(first.text)) {
       of_table_.add_error(first.span, "this row looks like a total, not a design",
                           "remove or rename it");
     }
-    for (std::size_t c = 0; c < columns_.size(); ++c) columns_[c].cells.push_back(csv.cell(row, c));
+    for (std::size_t c = 0; c < columns_.size(); ++c)
+      columns_[c].cells.push_back(table.cell(row, c));
     lines_.push_back(source.position(first.span.begin).line);
   }
   std::erase_if(columns_, [](const Column& column) {
@@ -288,30 +273,22 @@ void DesignTable::classify_columns(Diagnostics& of_names) {
   }
 }
 
-/// Programs write a decimal point. Semicolons or tabs suggest a spreadsheet, where "1.500" may
-/// be 1500. Returns nullopt if no cell tells.
-std::optional<DecimalMark> DesignTable::detect_decimal_mark(char separator) const {
-  DecimalMarkDetector detector;
+/// Returns nullopt if no cell shows the mark.
+std::optional<DecimalMark> DesignTable::detect_decimal_mark(const DataTable& table) const {
+  std::vector<CsvCell> cells;
   for (const Column& column : columns_) {
-    for (const CsvCell& cell : column.cells) {
-      if (!column.is_identifier) detector.add_cell(cell.text);
-    }
+    if (!column.is_identifier) append(cells, column.cells);
   }
-  const std::string_view ambiguous = detector.ambiguous_cell();
-  if (detector.detected_mark() || ambiguous.empty() ||
-      (separator != ';' && separator != '\t' && !ambiguous.contains(',')))
-    return detector.detected_mark();
-  for (const Column& column : columns_) {
-    const auto cell = std::ranges::find(column.cells, ambiguous, &CsvCell::text);
-    if (cell == column.cells.end()) continue;
-    of_table_.add_error(cell->span,
+  const auto [mark, ambiguous] =
+      table.find_decimal_mark(cells, AssumeDecimalPoint::unless_spreadsheet);
+  if (ambiguous) {
+    of_table_.add_error(ambiguous->span,
                         Message("'{}' is ambiguous: its mark may separate thousands or decimals",
-                                std::string(ambiguous)),
+                                std::string(ambiguous->text)),
                         "save the table with decimal points, without thousands separators, and "
                         "with commas between the cells");
-    break;
   }
-  return std::nullopt;
+  return mark;
 }
 
 /// Returns the unit that the header or the factor states, or "".

@@ -7,8 +7,7 @@
 #include <map>
 
 #include "studies/sweeps/definition/study.hpp"
-#include "topologies/language/csv.hpp"
-#include "topologies/language/csv_times.hpp"
+#include "topologies/language/data_table.hpp"
 
 namespace nines {
 
@@ -38,11 +37,12 @@ class DesignTable {
   };
   bool names_input(const std::string& name) const;
   Column column_named(const std::string& name, SourceSpan span) const;
-  std::size_t read_header(const CsvTable& csv);
-  std::size_t use_given_names(const CsvTable& csv, const YamlValue& names);
-  void read_rows(const CsvTable& csv, std::size_t first_row, const std::string& text);
+  TableLayout layout_for(const std::vector<std::string>& given_names) const;
+  void use_header(const DataTable& table);
+  void use_given_names(const DataTable& table, const YamlValue& names);
+  void read_rows(const DataTable& table, const std::string& text);
   void classify_columns(Diagnostics& of_names);
-  std::optional<DecimalMark> detect_decimal_mark(char separator) const;
+  std::optional<DecimalMark> detect_decimal_mark(const DataTable& table) const;
   std::string unit_of(const Column& column, const YamlValue& factor, Diagnostics& of_names) const;
   void check_scale(const Column& column, DecimalMark mark, const YamlValue& factor);
   void warn_about_ambiguous_cell(const Column& column);

@@ -11,6 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "studies/interfaces/cli/options.hpp"
+#include "studies/records/dates.hpp"
 #include "studies/records/table.hpp"
 
 namespace nines::test::table_test {
@@ -89,9 +90,9 @@ TEST(LifetimeTable, ReadsTheAgeAtWhichObservationBegan) {
 
 TEST(LifetimeTable, WarnsOfUnusableObservationStartColumns) {
   const std::string serial_numbers = "entry,age_days\n1007,10\n1012,20\n1031,30\n";
-  EXPECT_EQ(format_lifetimes_in_days(serial_numbers), "10! 20! 30!");
-  EXPECT_TRUE(has_text(diagnostics_for(serial_numbers),
-                       "'entry' is not used as the age at which observation began"));
+  EXPECT_TRUE(has_text(diagnostics_for(serial_numbers), "add --entry none if 'entry' is"));
+  EXPECT_EQ(format_lifetimes_in_days(serial_numbers, {.delayed_entry_column = "none"}),
+            "10! 20! 30!");
   EXPECT_EQ(diagnostics_for("entry,age_days\n1,10\n2,20\n3,30\n"), "");
   const std::string fails_before_entry = "entry,age_days\n4,10\n20,20\n12,30\n";
   EXPECT_EQ(format_lifetimes_in_days(fails_before_entry), "4..10! 12..30!");
@@ -134,8 +135,8 @@ TEST(LifetimeTable, CountsOpenIncidentsAsCensored) {
   EXPECT_EQ(format_lifetimes_in_days(tickets, {.observation_end_date = "2024-03-01 12:00"}),
             "| 40 60+");
   const std::string custom_statuses = "downtime_min,status\n40,green\n120,red\n";
-  EXPECT_TRUE(has_text(diagnostics_for(custom_statuses),
-                       "'green', which is not recognised as open or closed"));
+  EXPECT_TRUE(
+      has_text(diagnostics_for(custom_statuses), "not recognised as open or closed: lines 2, 3"));
   EXPECT_EQ(format_lifetimes_in_days(custom_statuses, {.failed_status_words = "green"}),
             "| 40 120+");
 }
@@ -231,7 +232,7 @@ TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
                        "add --status note"));
   EXPECT_TRUE(
       has_text(diagnostics_for("host,age_days,status,failed\na,10,failed,1\nb,20,running,0\n"),
-               "'failed' looks like a second status column and is not used"));
+               "add --status status or --status failed"));
 }
 
 TEST(LifetimeTable, AsksForUtf8InPlaceOfOtherEncodings) {
@@ -256,10 +257,9 @@ TEST(LifetimeTable, RecognisesTimeUnitsInSeveralLanguages) {
   EXPECT_EQ(format_lifetimes_in_days("disk,age_ms\na,864000\n"), "0.01!");
   EXPECT_EQ(format_lifetimes_in_days("disk,age\na,3 days\nb,48 h\nc,1 day 12:00:00\n"),
             "3! 2! 1.5!");
-  EXPECT_EQ(format_lifetimes_in_days("disk,age\n,hours\na,240\nb,480\n"),
-            "10! 20!");  // the second CSV row gives the unit
   EXPECT_TRUE(
-      has_text(diagnostics_for("disk,life_cycles\na,240\n"), "'life_cycles' has no time unit"));
+      has_text(diagnostics_for("disk,age\n,hours\na,240\n"), "put each unit in the header"));
+  EXPECT_TRUE(has_text(diagnostics_for("disk,life_cycles\na,240\n"), "add --time life_cycles"));
   EXPECT_TRUE(
       has_text(diagnostics_for("host,age_days,repair\na,100,4\n"), "'repair' has no time unit"));
   EXPECT_TRUE(has_text(diagnostics_for("disk,age\na,240\n"), "'age' has no time unit"));
@@ -288,16 +288,16 @@ TEST(LifetimeTable, MatchesColumnNamesByWholeWords) {
       has_text(diagnostics_for("time_d,age_y,death\n10,70,1\n20,60,0\n"), "holds the lifetimes"));
   EXPECT_TRUE(
       has_text(diagnostics_for("purchased,installed,failed\n2019-01-01,2020-01-01,2021-01-01\n"),
-               "starts at 'purchased' or at 'installed'"));
+               "'purchased' or 'installed' holds the start dates"));
   EXPECT_TRUE(has_text(diagnostics_for("age_d,age_h\n10,240\n20,480\n"), "add --time age_d or"));
   EXPECT_EQ(format_lifetimes_in_days("disk,age,installed,removed\na,7,2024-01-01,2024-01-11\n"),
             "10!");
   EXPECT_TRUE(has_text(diagnostics_for("start,stop,event,age\n0,50,1,17\n0,6,1,3\n"),
                        "contain numbers, not dates"));
   EXPECT_TRUE(has_text(diagnostics_for("hours,defects\n10,1\n20,5\n30,6\n40,8\n"),
-                       "a row may not be a single lifetime"));
+                       "whether '5' in column 'defects' means failed or running"));
   EXPECT_TRUE(has_text(diagnostics_for("days,cens\n10,1\n20,0\n"),
-                       "marks failed units or running (censored) units"));
+                       "add --failed 1 if only that is a failure, or --failed 0"));
 }
 
 TEST(LifetimeTable, InfersTheDateFormatFromAllRows) {
@@ -307,7 +307,7 @@ TEST(LifetimeTable, InfersTheDateFormatFromAllRows) {
         "a,2021. 1. 31.,2021. 2. 10.\nb,2021. 2. 1.,-\n",
         "a,2021년 1월 31일,2021년 2월 10일\nb,2021년 2월 1일,\n",
         "a,31 Jan 2021,\"Feb 10, 2021\"\nb,1 Feb 2021,running\n",
-        "a,31. J\xC3\xA4nner 2021,10. Februar 2021\nb,1. Februar 2021,9999-12-31\n",
+        "a,31. Januar 2021,10. Februar 2021\nb,1. Februar 2021,9999-12-31\n",
         "a,44227,44237\nb,44228,\n",  // spreadsheet serial dates
         "a,20210131,20210210\nb,20210201,\n", "a,1612051200,1612915200\nb,1612137600,\n"}) {
     EXPECT_EQ(format_lifetimes_in_days(std::string("host,installed,removed\n") + dates), "10! 9")
@@ -349,6 +349,55 @@ TEST(LifetimeTable, ReadsTimesOfDay) {
             "10.4167! | 120");
 }
 
+TEST(Dates, AreReadAsSpreadsheetsAndProgramsWriteThem) {
+  constexpr double kExpected_s = 1710511500;  // 2024-03-15 14:05 UTC
+  for (const char* text : {"2024-03-15 14:05",
+                           "2024-03-15T14:05:00.000000Z",
+                           "2024-03-15T10:35:00-03:30",
+                           "2024-03-15 19:35+0530",
+                           "2024-03-15 16:05:00+02",
+                           "2024-03-15 14:05:00 +0000 UTC",
+                           "2024-03-15 23:05 GMT+09",
+                           "2024-03-15 08:05 CST",
+                           "2024/3/15 14:05",
+                           "15.03.2024, 14:05",
+                           "15/03/2024 14:05:00",
+                           "3/15/2024 2:05 PM",
+                           "3/15/24 2:05:00 p.m.",
+                           "15/Mar/24 2:05 PM",
+                           "March 15, 2024 at 2:05 PM",
+                           "15. März 2024 14:05 Uhr",
+                           "2024. 3. 15. 오후 2:05:00",
+                           "2024년 3월 15일 14:05",
+                           "45366.586806",
+                           "1710511500000"}) {
+    EXPECT_EQ(parse_date_in_any_order(text).value_or(Timestamp{}).unix_s, kExpected_s) << text;
+  }
+  for (const char* text :
+       {"2023-02-29", "2024-13-01", "2024-03-15 25:00", "2024-03-15 14:05 Mars", "2024-03-15 14",
+        "Mar 15th, 2024", "2024-03-15 오후 3시 20분", "1.2.345", "14:05", "123456", ""}) {
+    EXPECT_FALSE(parse_date_in_any_order(text)) << text;
+  }
+}
+
+TEST(LifetimeTable, ReadsOneDateWithTwoTimesOfDay) {
+  EXPECT_EQ(format_lifetimes_in_days("ticket,date,start,end\n1,2024-03-01,23:30,00:10\n"), "| 40");
+}
+
+TEST(LifetimeTable, AsksForColumnsThatItDoesNotKnowByName) {
+  EXPECT_EQ(format_lifetimes_in_days("pump_age_days,pump_status\n10,failed\n20,ok\n"), "10! 20");
+  EXPECT_TRUE(has_text(diagnostics_for("pump,days since repair\na,10\nb,20\n"),
+                       "add --time 'days since repair'"));
+  EXPECT_EQ(format_lifetimes_in_days("age_days,not failed\n10,0\n20,1\n"), "10! 20");
+  EXPECT_EQ(format_lifetimes_in_days("age_days,not running\n10,1\n20,0\n"), "10! 20");
+}
+
+TEST(LifetimeTable, RefusesAnUnreadableCellInALongTable) {
+  std::string text = "host,age_days\n";
+  for (int i = 1; i < 200; ++i) text += fmt::format("a,{}\n", i);
+  EXPECT_TRUE(has_text(diagnostics_for(text + "b,old\n"), "201:3: error: 'old' is not a positive"));
+}
+
 TEST(LifetimeTable, SkipsTotalsAndOtherNonDataRowsWithAWarning) {
   const std::string rows = "host,age_days,status\na,100,failed\nb,110,running\n";
   for (const char* footer : {"Total,210,\n", "\"Grand total (2)\",210,\n", "합계,210,\n", ",210,\n",
@@ -360,6 +409,7 @@ TEST(LifetimeTable, SkipsTotalsAndOtherNonDataRowsWithAWarning) {
   }
   EXPECT_EQ(format_lifetimes_in_days(rows + "\nSource: the inventory, 2024\n* estimated\n"),
             "100! 110");
+  EXPECT_EQ(format_lifetimes_in_days(rows + "As of March 4, 2024\n"), "100! 110");
   EXPECT_EQ(format_lifetimes_in_days(rows + "c,,failed\nd,NA,running\n"), "100! 110");
   EXPECT_TRUE(has_text(diagnostics_for(rows + "c,,failed\nd,NA,running\n"),
                        "skipped rows with a missing time: lines 4, 5"));
@@ -390,18 +440,18 @@ TEST(LifetimeTable, TreatsAQuoteInsideACellAsText) {
                 "disk,age_days\na,100\n3.5\" c,120\n\"2.5\"\" d\",130\n\"3.5\" e\",140\n"),
             "100! 120! 130! 140!");
   EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\na,100\n\"b,120\nc,130\n"),
-                       "fleet.csv:3:1: error: this cell has no closing quote"));
+                       "fleet.csv:3:1: error: this quote is never closed"));
   EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\n\"a\",100\n\"b,120\n\"c\",130\n"),
                        "fleet.csv:3:1: error"));
-  EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\na,100,5\nb,7\n"), "has no column"));
+  EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\na,100,5\nb,7\n"),
+                       "the row has 3 cells; expected 2"));
 }
 
 TEST(LifetimeTable, IdentifiesExcelAndJsonFiles) {
   EXPECT_TRUE(has_text(diagnostics_for("PK\x03\x04...[Content_Types].xml"),
-                       "the file is an Excel workbook"));
-  EXPECT_TRUE(
-      has_text(diagnostics_for("PK\x03\x04...[Content_Types].xml"), "save the table as CSV"));
-  EXPECT_TRUE(has_text(diagnostics_for("[{\"age\": 3}]"), "the file is JSON"));
+                       "the table is an Excel workbook"));
+  EXPECT_TRUE(has_text(diagnostics_for("PK\x03\x04...[Content_Types].xml"), "save it as CSV"));
+  EXPECT_TRUE(has_text(diagnostics_for("[{\"age\": 3}]"), "the table is JSON"));
 }
 
 TEST(LifetimeTable, ReadsAndFitsLargeTables) {
@@ -468,7 +518,7 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
       {"host,age_days,repair\na,100,4\nb,110,6\n", {"mean=5h", "mean=5min"}},
       {"host,life,repair_h\na,100,4\nb,110,6\n", {"4.38d", "105d"}},
       {"2400\n2500\n", {"102d"}},
-      {"disk,age_ticks\na,2400\nb,2500\n", {"102d", "2450d"}},
+      {"disk,age_ticks\na,2400\nb,2500\n", {"2450d"}},
       {"host,age_days,status\na,10,failed\nb,20,failed\nc,30,scrapped\nd,40,scrapped\n",
        {"4 observed times\n", "2 failed, 2 censored", "2 failed, 2 censored"}},
       {"host,age_days,status\na,10,1\nb,20,1\nc,30,2\nd,40,2\n",
@@ -477,9 +527,10 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
       {"host,age_days,code x\na,10,1\nb,20,1\nc,30,0\n", {"1 censored", "all counted as failures"}},
       {"host,age_days,cens\na,10,1\nb,20,1\nc,30,0\nd,5,0\n", {"2 censored", "2 censored"}},
       {"age_days,defects\n10,2\n20,5\n30,4\n40,7\n", {"all counted as failures"}},
-      {"age_days,outcome\n10,rust\n20,rust\n30,theft\n", {"2 failed, 1 censored"}},
+      {"age_days,outcome\n10,rust\n20,rust\n30,theft\n40,theft\n50,theft\n",
+       {"2 failed, 3 censored", "3 failed, 2 censored"}},
       {"host,age_days,status,failed\na,10,failed,1\nb,20,failed,1\nc,3,running,1\n",
-       {"3 observed times\n"}},
+       {"2 failed, 1 censored", "3 observed times\n"}},
       {"disk,ttf_h,failure time_h\na,3,20\nb,9,30\n", {"6.", "25"}},
       {"disk,x 1,x2\na,100,20\nb,200,30\n", {"150d", "25"}},
       {"age,time,died\n70,10,1\n60,20,1\n", {"65", "15"}},

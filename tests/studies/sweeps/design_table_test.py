@@ -182,6 +182,7 @@ components:
                 ("repair time,servers\n", "", "the table has 0 designs"),
                 ("Samples,\n1.5,2\n", names, "d.csv:1:1: error: the row has 1 cells"),
                 ("0,1\n1.5,2\n", names, "this row looks like a header"),
+                (CLEAN + "\npart,cost\nfan,12\n", "", "d.csv:5:1: error: another table begins"),
                 ("PK\x03\x04xl/", "", "the table is an Excel workbook")]:
             self.assertIsNone(self.run_table(table, keys=keys), table)
             self.assertIn(message, self.done.stderr)
