@@ -17,6 +17,8 @@ class DateReader {
   DateOrder order() const { return order_; }
   /// Returns false if `column` is null, or its cell is empty or a placeholder such as "ongoing".
   bool has_date(std::size_t row, const RecordColumn* column) const;
+  /// True for a date without a time of day.
+  bool is_whole_day(std::size_t row, const RecordColumn& column) const;
   /// Returns Unix time, and reports nothing.
   std::optional<double> parse_s(std::size_t row, const RecordColumn& column, DateOrder order) const;
   /// The same in the order of the table, but reports a cell that is no date.
@@ -28,11 +30,12 @@ class DateReader {
   std::optional<double> latest_s() const;
 
  private:
-  std::size_t count_faults(DateOrder order) const;
+  std::size_t count_faults(std::size_t row, DateOrder order) const;
   DateOrder detect_order();
 
   RecordTable& table_;
   RecordColumns columns_;
+  mutable DateParser parser_;
   DateOrder order_ = DateOrder::year_first;
 };
 

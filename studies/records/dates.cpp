@@ -5,6 +5,7 @@
 #include <cmath>
 #include <ctime>
 #include <spanstream>
+#include <utility>
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -16,7 +17,7 @@ namespace nines {
 namespace {
 
 // The formats are those of std::chrono::from_stream, for text in lower case. A space matches any
-// number of spaces, or none. The first format that leaves a time of day, or nothing, is used.
+// number of spaces, or none. The first format that fits is used.
 struct DateFormat {
   const char* pattern;
   std::optional<DateOrder> order = {};  ///< nullopt: any
@@ -53,13 +54,18 @@ constexpr auto kDateFormats = std::to_array<DateFormat>({{"%Y-%m-%d"},
 constexpr std::array kTimeFormats{"%T",          "%R",       "%I:%M:%S %p", "%I:%M %p",
                                   "%p %I:%M:%S", "%p %I:%M", "%Hh%M"};
 
+constexpr std::string_view kCharsBeforeTime = " t,.:@";
+// ISO 8601's basic format: 20240301T140500.
+constexpr std::size_t kDigitsOfBasicDate = 8;
+constexpr std::size_t kDigitsOfBasicTime = 6;
+
 /// Words that the standard library does not know, and their equivalents.
 constexpr auto kDateWords =
     std::to_array<std::pair<std::string_view, const char*>>({{"a.m", "am"},
                                                              {"p.m", "pm"},
                                                              {"오전", "am"},
                                                              {"오후", "pm"},
-                                                             {" at ", " "},
+                                                             {" at", ""},
                                                              {" uhr", ""},
                                                              {"sept ", "sep "},
                                                              {"januar ", "jan "},
@@ -124,29 +130,39 @@ std::optional<double> parse_utc_offset_s(std::string_view zone) {
   return std::nullopt;
 }
 
-std::optional<double> scan_time_of_day_s(std::string_view text,
-                                         std::span<const char* const> formats) {
-  for (const char* format : formats) {
+std::optional<double> scan_time_of_day_s(std::string text) {
+  const bool is_end_of_day = text.starts_with("24:00");  // ISO 8601 has it, but not the library
+  if (is_end_of_day) text.replace(0, 2, "00");
+  for (const char* format : kTimeFormats) {
     std::chrono::nanoseconds time{};
     const auto zone = scan_chrono(text, format, time);
+    if (is_end_of_day) time += std::chrono::days(1);
     if (const auto offset_s = zone ? parse_utc_offset_s(*zone) : std::nullopt)
       return std::chrono::duration<double>(time).count() - *offset_s;
   }
   return std::nullopt;
 }
 
-std::optional<Timestamp> scan_date(std::string_view text, const char* date_format,
-                                   std::span<const char* const> time_formats) {
-  using namespace std::chrono_literals;
-  std::chrono::year_month_day date{};
-  const auto rest = scan_chrono(text, date_format, date);
-  // %Y also accepts "24", as a year in the first century.
-  if (!rest || date.year() < 1800y) return std::nullopt;
-  const auto day = std::chrono::sys_days(date).time_since_epoch();
-  const double day_s = std::chrono::duration<double>(day).count();
-  if (rest->empty()) return Timestamp{day_s, false};
-  const auto time_s = scan_time_of_day_s(without_leading(" t,.:@", *rest), time_formats);
-  return time_s ? std::optional(Timestamp{day_s + *time_s, true}) : std::nullopt;
+std::size_t count_leading_digits(std::string_view text) {
+  return text.size() - without_leading("0123456789", text).size();
+}
+
+/// Returns the position of the hour in "14:05" or "14h05"; the size of `text` if it has neither.
+std::size_t find_hour(std::string_view text) {
+  std::size_t digits = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if ((text[i] == ':' || text[i] == 'h') && (digits == 1 || digits == 2)) return i - digits;
+    digits = text[i] >= '0' && text[i] <= '9' ? digits + 1 : 0;
+  }
+  return text.size();
+}
+
+/// Returns the value for `key`, which `compute` gives the first time.
+template <class Map, class Compute>
+const auto& remembered(Map& values, std::string_view key, const Compute& compute) {
+  const auto [entry, is_new] = values.try_emplace(std::string(key));
+  if (is_new) entry->second = compute();
+  return entry->second;
 }
 
 /// The ranges cover the years 1954 to 2119 for serial dates, and 2001 to 2103 for Unix times.
@@ -163,22 +179,53 @@ std::optional<Timestamp> timestamp_of_number(double number) {
 
 }  // namespace
 
-std::optional<Timestamp> parse_date(std::string_view text, DateOrder order) {
-  const std::size_t leading_digits = text.size() - without_leading("0123456789", text).size();
-  if (leading_digits == 8 || leading_digits == 14)  // ISO 8601's basic format
-    return scan_date(fold_text(text), "%Y%m%d", std::array{"%H%M%S", "%T", "%R"});
-  if (leading_digits > 4) {
+std::optional<DateParser::Day> DateParser::scan_day(std::string_view text, DateOrder order) {
+  using namespace std::chrono_literals;
+  const std::string standard = with_standard_date_words(text);
+  const auto scan = [&](const char* pattern) -> std::optional<Day> {
+    std::chrono::year_month_day date{};
+    const auto rest = scan_chrono(standard, pattern, date);
+    // %Y also accepts "24", as a year in the first century.
+    if (!rest || date.year() < 1800y) return std::nullopt;
+    const std::string_view half = without_leading(kCharsBeforeTime, *rest);
+    if (!half.empty() && half != "am" && half != "pm") return std::nullopt;
+    const std::chrono::duration<double> day = std::chrono::sys_days(date).time_since_epoch();
+    return Day{day.count(), std::string(half)};
+  };
+  if (count_leading_digits(standard) == kDigitsOfBasicDate) return scan("%Y%m%d");
+  for (const DateFormat& format : kDateFormats) {
+    if (format.order.value_or(order) != order) continue;
+    if (auto day = scan(format.pattern)) return day;
+  }
+  return std::nullopt;
+}
+
+std::optional<Timestamp> DateParser::parse_date(std::string_view text, DateOrder order) {
+  const std::size_t leading_digits = count_leading_digits(text);
+  const bool is_basic = leading_digits == kDigitsOfBasicDate ||
+                        leading_digits == kDigitsOfBasicDate + kDigitsOfBasicTime;
+  if (leading_digits > 4 && !is_basic) {
     const DecimalMark mark = text.contains(',') ? DecimalMark::comma : DecimalMark::point;
     return parse_cell_number(text, mark).and_then(timestamp_of_number);
   }
-  const std::string standard = with_standard_date_words(text);
-  for (const DateFormat& format : kDateFormats) {
-    // Streams are slow, so look for the character after the first field before trying one.
-    const char separator = format.pattern[2];
-    if (format.order.value_or(order) != order || !standard.contains(separator)) continue;
-    if (const auto timestamp = scan_date(standard, format.pattern, kTimeFormats)) return timestamp;
-  }
-  return std::nullopt;
+  const std::string_view date = text.substr(0, is_basic ? kDigitsOfBasicDate : find_hour(text));
+  const std::optional<Day>& day = remembered(days_by_order_.at(std::to_underlying(order)), date,
+                                             [&] { return scan_day(date, order); });
+  if (!day) return std::nullopt;
+  if (date.size() == text.size())
+    return day->half.empty() ? std::optional(Timestamp{day->unix_s, false}) : std::nullopt;
+  std::string time = day->half;
+  time += without_leading(" Tt", text.substr(date.size()));
+  if (is_basic && count_leading_digits(time) == kDigitsOfBasicTime)
+    time.insert(4, ":").insert(2, ":");
+  return parse_time_of_day(time).transform([&](double time_s) {
+    return Timestamp{day->unix_s + time_s, true};
+  });
+}
+
+std::optional<double> DateParser::parse_time_of_day(std::string_view text) {
+  return remembered(times_of_day_s_, text,
+                    [&] { return scan_time_of_day_s(with_standard_date_words(text)); });
 }
 
 std::optional<Timestamp> parse_date_in_any_order(std::string_view text) {
@@ -188,9 +235,7 @@ std::optional<Timestamp> parse_date_in_any_order(std::string_view text) {
   return std::nullopt;
 }
 
-std::optional<double> parse_time_of_day(std::string_view text) {
-  return scan_time_of_day_s(with_standard_date_words(text), kTimeFormats);
-}
+bool may_depend_on_order(std::string_view text) { return count_leading_digits(text) <= 2; }
 
 std::string format_long_date(double unix_s) {
   const std::tm date = fmt::gmtime(static_cast<std::time_t>(std::floor(unix_s)));

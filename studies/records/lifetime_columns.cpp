@@ -209,6 +209,8 @@ class LifetimeColumnFinder {
   /// To overlook a status column would count every running unit as failed.
   bool may_be_status(const RecordColumn& column) const {
     using enum StatusCellMeaning;
+    // End dates tell the failures, unless a whole column contradicts them.
+    const bool has_end_dates = found_.failed != nullptr || found_.removed != nullptr;
     std::set<StatusCellMeaning> meanings;
     for (const std::size_t row : table_.rows) {
       const std::string_view text = table_.cell(row, column).text;
@@ -216,12 +218,11 @@ class LifetimeColumnFinder {
       // "F" and "S" may as well be racks or sizes.
       const bool is_letter = text.size() == 1 && meaning != yes && meaning != no;
       meanings.insert(is_letter && meaning != missing ? unknown : meaning);
+      if (has_end_dates && meanings.contains(unknown)) return false;
     }
     const bool has_word =
         meanings.contains(running) || meanings.contains(StatusCellMeaning::failed);
-    // End dates tell the failures, unless a whole column contradicts them.
-    if (found_.failed != nullptr || found_.removed != nullptr)
-      return has_word && !meanings.contains(unknown);
+    if (has_end_dates) return has_word;
     return has_word ||
            (meanings.contains(yes) && meanings.contains(no) && !meanings.contains(unknown));
   }

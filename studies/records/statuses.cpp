@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <ranges>
 #include <set>
 
@@ -151,10 +152,16 @@ std::optional<bool> words_mean_closed(std::vector<std::string> words) {
 }  // namespace
 
 StatusCellMeaning classify_status_cell(std::string_view cell) {
-  const std::string word = "|" + comparable_status(cell) + "|";
-  for (const auto& [meaning, words] : kStatusWords) {
-    if (words.contains(word)) return meaning;
-  }
+  static const auto kMeaningByWord = [] {
+    std::map<std::string_view, StatusCellMeaning> meanings;
+    for (const auto& [meaning, words] : kStatusWords) {
+      for (const auto word : std::views::split(words.substr(1, words.size() - 2), '|'))
+        meanings.emplace(word, meaning);
+    }
+    return meanings;
+  }();
+  const auto known = kMeaningByWord.find(comparable_status(cell));
+  if (known != kMeaningByWord.end()) return known->second;
   return is_missing_value(cell) ? StatusCellMeaning::missing : StatusCellMeaning::unknown;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <unordered_map>
+#include <unordered_set>
 
 #include <fmt/format.h>
 
@@ -344,9 +345,17 @@ bool has_rows_to_read(RecordTable& table) {
   return !table.diagnostics.has_errors();
 }
 
+/// True for "ZA0012345". Looking for words in a column of these would take longer than the fit.
+bool is_serial_number(std::string_view text) {
+  const auto digits = std::ranges::count_if(text, [](char c) { return c >= '0' && c <= '9'; });
+  return digits > 4 && !text.contains(' ');
+}
+
 void warn_of_maintenance(RecordTable& table, const RecordColumn& column) {
+  std::unordered_set<std::string_view> seen;
   for (const std::size_t row : table.rows) {
     const std::string_view text = table.cell(row, column).text;
+    if (is_serial_number(text) || !seen.insert(text).second) continue;
     if (!mentions_maintenance(text) && !marks_planned_work(column, text)) continue;
     return table.diagnostics.add_warning(
         column.span,

@@ -18,6 +18,7 @@ bool is_ascii_text(std::string_view text) {
 /// Decodes `text` in Unicode's normalisation form KC, which composes the Hangul that macOS takes
 /// apart, and replaces full-width letters. Preserves case.
 std::u32string normalise_code_points(std::string_view text) {
+  if (is_ascii_text(text)) return {text.begin(), text.end()};
   const std::string plain = normalise_compatibly(text);
   std::u32string out;
   for (std::size_t pos = 0; pos < plain.size();) {

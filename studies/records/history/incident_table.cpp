@@ -168,7 +168,7 @@ class IncidentTableReader {
       if (!begin_s) continue;
       const std::optional<Period> outage = times_.end != nullptr
                                                ? read_until_end(row, *begin_s, dates)
-                                               : read_for_duration(row, *begin_s, durations);
+                                               : read_for_duration(row, *begin_s, dates, durations);
       if (outage) add_outage(row, *outage);
     }
   }
@@ -194,7 +194,7 @@ class IncidentTableReader {
   }
 
   /// Without a time of day, the outages of one day are taken to follow each other.
-  std::optional<Period> read_for_duration(std::size_t row, double begin_s,
+  std::optional<Period> read_for_duration(std::size_t row, double begin_s, const DateReader& dates,
                                           DurationReader& durations) {
     constexpr double kGapBetweenOutages_s = 600.0;
     const CsvCell written = table_.cell(row, *times_.duration);
@@ -210,9 +210,7 @@ class IncidentTableReader {
     const std::optional<Lifetime> length = durations.read(row, *times_.duration);
     if (!length) return std::nullopt;
     if (!length->is_uncensored) return Period{begin_s, HUGE_VAL};
-    const std::optional<Timestamp> start =
-        parse_date_in_any_order(table_.cell(row, *times_.start).text);
-    if (start && !start->has_time_of_day && times_.start->time_of_day == nullptr) {
+    if (dates.is_whole_day(row, *times_.start)) {
       double& taken_s = taken_by_day_s_[begin_s];
       if (taken_s + length->time_s < kIncidentDay_s)
         begin_s += std::exchange(taken_s, taken_s + length->time_s + kGapBetweenOutages_s);

@@ -369,6 +369,11 @@ TEST(Dates, AreReadAsSpreadsheetsAndProgramsWriteThem) {
                            "15. März 2024 14:05 Uhr",
                            "2024. 3. 15. 오후 2:05:00",
                            "2024년 3월 15일 14:05",
+                           "20240315T140500Z",
+                           "20240315140500",
+                           "15/Mar/2024:14:05:00 +0000",
+                           "15.03.2024 14h05",
+                           "2024-03-14 24:00 -14:05",
                            "45366.586806",
                            "1710511500000"}) {
     EXPECT_EQ(parse_date_in_any_order(text).value_or(Timestamp{}).unix_s, kExpected_s) << text;
