@@ -173,7 +173,8 @@ nines_test(pool_tests OPTIMISED LABEL models TESTS models/policies/generated_poo
 nines_test(models_tests LABEL models TESTS models manual
   SOURCES manual/all_up.cpp manual/all_of.cpp
   LIBRARIES nines_studies nines_reference)
-nines_test(editing_tests AT_ONCE LABEL gui TESTS topologies/editing/text topologies/layout
+nines_test(editing_tests AT_ONCE LABEL gui
+  TESTS topologies/editing/text topologies/editing/operations topologies/layout
   LIBRARIES nines_editing)
 # Lets reworded_test.cpp replace the English text of every message.
 target_link_options(editing_tests PRIVATE LINKER:--wrap=_ZNK5nines7Message7englishB5cxx11Ev)

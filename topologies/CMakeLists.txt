@@ -5,7 +5,7 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS parts.yaml)
 configure_file(nines_parts.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_parts.hpp @ONLY)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/text|editing/changes)/")
+list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/(text|operations|changes))/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver
   PRIVATE external::yaml ${CMAKE_DL_LIBS} nines_warm)
@@ -55,8 +55,8 @@ target_link_libraries(nines_layout PUBLIC nines_topologies PRIVATE nines_warm)
 nines_compile_in_units(nines_layout 300)
 nines_link_first(nines_layout)
 
-# Edits of a topology's text.
-file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp editing/changes/*.cpp)
+# The edits of the GUI, the search and `review`, and the splice that writes them.
+file(GLOB sources CONFIGURE_DEPENDS editing/text/*.cpp editing/operations/*.cpp editing/changes/*.cpp)
 add_library(nines_editing STATIC ${sources})
 target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_cold)
 nines_compile_in_units(nines_editing 300)

@@ -8,12 +8,12 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/cabling.hpp"
-#include "topologies/editing/text/clipboard.hpp"
-#include "topologies/editing/text/compound_edits.hpp"
-#include "topologies/editing/text/default_settings.hpp"
-#include "topologies/editing/text/hosting_edits.hpp"
-#include "topologies/editing/text/redundancy.hpp"
+#include "topologies/editing/operations/cabling.hpp"
+#include "topologies/editing/operations/clipboard.hpp"
+#include "topologies/editing/operations/compound_edits.hpp"
+#include "topologies/editing/operations/default_settings.hpp"
+#include "topologies/editing/operations/hosting_edits.hpp"
+#include "topologies/editing/operations/redundancy.hpp"
 
 namespace nines::gui {
 namespace {
@@ -92,7 +92,7 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
       last_member != nullptr && last_member->kind() == kind ? to_utf8(last_member->name()) : "";
   const QString description = original.empty() ? tr("Add %1").arg(to_qstring(name))
                                                : tr("Clone %1").arg(to_qstring(original));
-  const bool succeeded = pin_positions_and_apply_edit(description, [&](EditableYamlText& edit) {
+  const bool succeeded = pin_positions_and_apply_edit(description, [&](EditableDocument& edit) {
     if (!original.empty()) name = add_clone(edit, original);
     const bool added = original.empty()
                            ? add_component(edit, name, new_component_yaml(to_utf8(kind)),
@@ -118,7 +118,7 @@ QString CanvasView::add_group_template(const QString& template_name,
       scene_pos && scene_.is_table_layout() && scene_.content_rect().contains(*scene_pos);
   std::vector<std::string> names;
   QString error;
-  const auto paste_and_route = [&](EditableYamlText& edit) {
+  const auto paste_and_route = [&](EditableDocument& edit) {
     names = nines::paste_yaml(edit, template_yaml, snap_to_grid(scene_pos.value_or(QPointF())));
     const Topology new_topology = parse_topology(edit);
     if (names.empty()) return false;
@@ -145,8 +145,7 @@ QString CanvasView::add_group_template(const QString& template_name,
     if (!add_default_failover_settings(edit, group) ||
         (!is_ambiguous && !add_to_request_path(edit, group, next_group)))
       return false;
-    const LoadResult loaded =
-        load_topology({}, edit.text(), document_.load_result().data_files, ComputeHash::no);
+    const LoadResult loaded = load_edited_design(document_.load_result(), edit, ComputeHash::no);
     const Diagnostic* const new_error = find_new_error(document_.load_result(), loaded);
     if (document_.validated_topology() && new_error != nullptr)
       error = problem_message(loaded, *new_error);
@@ -165,7 +164,7 @@ QString CanvasView::add_group_template(const QString& template_name,
 
 QString CanvasView::add_ups() {
   std::string name;
-  document_.apply_edit(tr("Add %1").arg("UPS"), [&](EditableYamlText& edit) {
+  document_.apply_edit(tr("Add %1").arg("UPS"), [&](EditableDocument& edit) {
     name = nines::add_ups(edit);
     return !name.empty();
   });
@@ -182,7 +181,7 @@ QString CanvasView::add_rack(std::optional<QPointF> scene_pos) {
           ? std::vector{to_utf8(drop_target->name())}
           : choose_components_for_new_rack(document_.displayed_topology());
   const std::string name = unused_name(document_.load_result().root, "rack");
-  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableYamlText& edit) {
+  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableDocument& edit) {
         return nines::add_rack(edit, name, members);
       }))
     return {};
@@ -208,7 +207,7 @@ QString CanvasView::add_data_centre(std::optional<QPointF> scene_pos) {
     }
   }
   const std::string name = unused_name(document_.load_result().root, "dc");
-  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableYamlText& edit) {
+  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableDocument& edit) {
         return nines::add_data_centre(edit, name, contents);
       }))
     return {};
@@ -217,7 +216,7 @@ QString CanvasView::add_data_centre(std::optional<QPointF> scene_pos) {
 }
 
 /// Where one more element cannot remove the weak point, the user still gets a plain copy.
-std::string CanvasView::add_clone(EditableYamlText& edit, const std::string& original) const {
+std::string CanvasView::add_clone(EditableDocument& edit, const std::string& original) const {
   if (keeps_group_settings()) return clone_element(edit, original);
   std::string clone = make_redundant(edit, original, document_.load_result().data_files);
   if (!clone.empty()) return pair_devices(edit, {original, clone}) ? clone : "";
@@ -238,7 +237,7 @@ void CanvasView::put_selection_in_rack() {
   const std::string name = unused_name(document_.load_result().root, "rack");
   document_.apply_edit(
       tr("Add to failure domain %1").arg(to_qstring(name)),
-      [&](EditableYamlText& edit) { return nines::add_rack(edit, name, members); });
+      [&](EditableDocument& edit) { return nines::add_rack(edit, name, members); });
   scene_.select({"domain:" + to_qstring(name)});
 }
 
@@ -249,7 +248,7 @@ void CanvasView::clone_selected_for_redundancy() {
   if (read_only_ || original.isEmpty() || (!items.empty() && items.back()->kind() == "client"))
     return;
   std::string clone_name;
-  const auto add_to_document = [&](EditableYamlText& edit) {
+  const auto add_to_document = [&](EditableDocument& edit) {
     return !(clone_name = add_clone(edit, to_utf8(original))).empty();
   };
   if (pin_positions_and_apply_edit(tr("Clone %1").arg(display_name(to_utf8(original))),
@@ -281,7 +280,7 @@ void CanvasView::move_selection_to_drop_target(const ComponentItem& dragged, QPo
     return Q_EMIT status_message(
         tr("Cannot move: group %1 would be empty.").arg(source_group->name()));
   }
-  document_.apply_edit(tr("Move"), [&](EditableYamlText& edit) {
+  document_.apply_edit(tr("Move"), [&](EditableDocument& edit) {
     return std::ranges::all_of(moved_names, [&](const std::string& name) {
       return (!changes_domain || move_to_domain(edit, name, rack)) &&
              (!changes_group || move_to_group(edit, name, group));

@@ -114,7 +114,7 @@ class CanvasView final : public DiagramView {
   QString add_rack(std::optional<QPointF> scene_pos);
   QString add_data_centre(std::optional<QPointF> scene_pos);
   /// Adds a second element like `original`, and returns its name ("" on failure).
-  std::string add_clone(EditableYamlText& edit, const std::string& original) const;
+  std::string add_clone(EditableDocument& edit, const std::string& original) const;
   QString add_single_component(const QString& kind, std::optional<QPointF> scene_pos);
   QPointF find_free_position();
   void paint_syntax_error_notice(QPainter& painter) const;
@@ -128,7 +128,7 @@ class CanvasView final : public DiagramView {
   std::map<std::string, Position> auto_placed_positions() const;
   /// Saves the positions of auto-placed components and runs `add_to_document`, as one undo step.
   bool pin_positions_and_apply_edit(const QString& description,
-                                    const std::function<bool(EditableYamlText&)>& add_to_document);
+                                    const std::function<bool(EditableDocument&)>& add_to_document);
   void save_moved_positions(const QString& description, const QString& merge_key = {});
   void add_links_or_replication_stream(const ElementNames& from, const ElementNames& to);
   std::vector<std::string> selected_names() const;

@@ -10,7 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/editing/operations/replication_edits.hpp"
 
 namespace nines::gui {
 namespace {
@@ -38,7 +38,7 @@ void CanvasView::link_selected_to_hub() {
     if (is_network_device(item->kind()) && !is_network_device(hub->kind())) hub = item;
     names.push_back(to_utf8(item->name()));
   }
-  document_.apply_edit(tr("Link"), [&](EditableYamlText& edit) {
+  document_.apply_edit(tr("Link"), [&](EditableDocument& edit) {
     return add_links(edit, {to_utf8(hub->name())}, names);
   });
 }
@@ -91,7 +91,7 @@ void CanvasView::add_service_from_selection() {
   const std::string name = unused_name(document_.load_result().root, "service");
   document_.apply_edit(
       tr("Add service %1").arg(QString::fromStdString(name)),
-      [&](EditableYamlText& edit) { return add_service(edit, name, client, groups); });
+      [&](EditableDocument& edit) { return add_service(edit, name, client, groups); });
 }
 
 void CanvasView::relate_selected(RelationEdit::Kind kind) {
@@ -112,14 +112,14 @@ void CanvasView::add_links_or_replication_stream(const ElementNames& from, const
       to.front().starts_with("domain:"))
     return;
   if (tool_ == Tool::stream) {
-    document_.apply_edit(tr("Add replication stream"), [&](EditableYamlText& edit) {
+    document_.apply_edit(tr("Add replication stream"), [&](EditableDocument& edit) {
       return connect_replica(edit, sources.front(), targets.front());
     });
     return;
   }
   const RelationEdit cable{RelationEdit::Kind::cable, sources, targets};
   document_.apply_edit(RelationPicker::describe(cable),
-                       [&](EditableYamlText& edit) { return add_relation(edit, cable); });
+                       [&](EditableDocument& edit) { return add_relation(edit, cable); });
 }
 
 ElementNames CanvasView::elements_at(QPoint position) const {

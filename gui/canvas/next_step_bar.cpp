@@ -63,7 +63,7 @@ NextStepBar::NextStepBar(Document& document, Problems& problems, RelationPicker&
   layout->addWidget(alternative_button_);
   layout->addWidget(close_button_);
   connect(alternative_button_, &QPushButton::clicked, this, [this] {
-    document_.apply_edit(alternative_button_->text(), [this](EditableYamlText& edit) {
+    document_.apply_edit(alternative_button_->text(), [this](EditableDocument& edit) {
       const TopologyGroup* const group = find_group_without_spare(document_.displayed_topology());
       return group != nullptr && lower_min_healthy(edit, *group);
     });
@@ -154,7 +154,7 @@ void NextStepBar::on_button_clicked() {
   if (message_kind_ == MessageKind::suggestion) {
     document_.apply_edit(
         message_and_button_text(suggested_step_, document_.displayed_topology()).second,
-        [this](EditableYamlText& edit) {
+        [this](EditableDocument& edit) {
           return apply_next_step(edit, suggested_step_, document_.load_result().data_files);
         });
     return;

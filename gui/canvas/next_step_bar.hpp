@@ -6,7 +6,7 @@
 #include "gui/document/document.hpp"
 #include "gui/document/problems.hpp"
 #include "gui/style/style.hpp"
-#include "topologies/editing/text/next_step.hpp"
+#include "topologies/editing/operations/next_step.hpp"
 
 namespace nines::gui {
 

@@ -11,8 +11,8 @@
 
 #include "gui/canvas/canvas.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/clipboard.hpp"
-#include "topologies/editing/text/long_form.hpp"
+#include "topologies/editing/operations/clipboard.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 
 namespace nines::gui {
 namespace {
@@ -123,7 +123,7 @@ void CanvasView::remove_selected() {
   const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
                                                 : tr("Delete %1 items").arg(names.size());
   document_.apply_edit(description,
-                       [&](EditableYamlText& edit) { return remove_drawn_elements(edit, names); });
+                       [&](EditableDocument& edit) { return remove_drawn_elements(edit, names); });
 }
 
 std::map<std::string, Position> CanvasView::positions_of_selected() const {
@@ -135,7 +135,7 @@ std::map<std::string, Position> CanvasView::positions_of_selected() const {
 }
 
 void CanvasView::copy_selected() {
-  const EditableYamlText edit = in_long_form(document_.text());
+  const EditableDocument edit(document_.text());
   const std::string yaml =
       components_to_clipboard_yaml(edit, selected_names(), positions_of_selected());
   if (!yaml.empty()) QGuiApplication::clipboard()->setText(QString::fromStdString(yaml));
@@ -150,16 +150,16 @@ void CanvasView::cut_selected() {
     names.push_back(to_utf8(item->name()));
   if (names.empty()) return;
   document_.apply_edit(tr("Cut"),
-                       [&](EditableYamlText& edit) { return remove_elements(edit, names); });
+                       [&](EditableDocument& edit) { return remove_elements(edit, names); });
 }
 
 void CanvasView::paste() {
   if (read_only_) return;
   const std::string yaml = to_utf8(QGuiApplication::clipboard()->text());
-  if (EditableYamlText(yaml).find({"components"}) == nullptr)
+  if (YamlText(yaml).root().find("components") == nullptr)
     return;  // no components on the clipboard
   std::vector<std::string> names;
-  pin_positions_and_apply_edit(tr("Paste"), [&](EditableYamlText& edit) {
+  pin_positions_and_apply_edit(tr("Paste"), [&](EditableDocument& edit) {
     names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
@@ -170,12 +170,12 @@ void CanvasView::paste() {
 
 void CanvasView::duplicate_selected() {
   if (read_only_) return;
-  const EditableYamlText source = in_long_form(document_.text());
+  const EditableDocument source(document_.text());
   const std::string yaml =
       components_to_clipboard_yaml(source, selected_names(), positions_of_selected());
   if (yaml.empty()) return;  // no component is selected
   std::vector<std::string> names;
-  pin_positions_and_apply_edit(tr("Duplicate"), [&](EditableYamlText& edit) {
+  pin_positions_and_apply_edit(tr("Duplicate"), [&](EditableDocument& edit) {
     names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
@@ -205,8 +205,8 @@ std::map<std::string, Position> CanvasView::auto_placed_positions() const {
 }
 
 bool CanvasView::pin_positions_and_apply_edit(
-    const QString& description, const std::function<bool(EditableYamlText&)>& add_to_document) {
-  return document_.apply_edit(description, [&](EditableYamlText& edit) {
+    const QString& description, const std::function<bool(EditableDocument&)>& add_to_document) {
+  return document_.apply_edit(description, [&](EditableDocument& edit) {
     return set_positions(edit, auto_placed_positions()) && add_to_document(edit);
   });
 }
@@ -223,7 +223,7 @@ void CanvasView::save_moved_positions(const QString& description, const QString&
   if (positions.empty()) return;
   positions.merge(auto_placed_positions());
   document_.apply_edit(
-      description, [&](EditableYamlText& edit) { return set_positions(edit, positions); },
+      description, [&](EditableDocument& edit) { return set_positions(edit, positions); },
       merge_key);
 }
 
@@ -278,7 +278,7 @@ void CanvasView::align_selected(Alignment alignment) {
 
 void CanvasView::switch_to_table_layout() {
   if (read_only_) return;
-  document_.apply_edit(tr("Automatic layout"), [](EditableYamlText& edit) {
+  document_.apply_edit(tr("Automatic layout"), [](EditableDocument& edit) {
     return edit.find({"layout"}) == nullptr || edit.erase({"layout"});
   });
   zoom_to_fit_legibly();
@@ -286,7 +286,7 @@ void CanvasView::switch_to_table_layout() {
 
 void CanvasView::switch_to_free_layout() {
   if (read_only_ || !scene_.is_table_layout()) return;
-  document_.apply_edit(tr("Manual layout"), [&](EditableYamlText& edit) {
+  document_.apply_edit(tr("Manual layout"), [&](EditableDocument& edit) {
     return set_positions(edit, positions_from_table_layout(document_.displayed_topology()));
   });
   zoom_to_fit_legibly();
@@ -309,7 +309,7 @@ void CanvasView::group_selected(const QString& policy) {
   }
   document_.apply_edit(
       tr("Create group %1").arg(QString::fromStdString(name)),
-      [&](EditableYamlText& edit) { return add_group(edit, name, to_utf8(policy), members); });
+      [&](EditableDocument& edit) { return add_group(edit, name, to_utf8(policy), members); });
   scene_.select({QString::fromStdString(name)});
 }
 

@@ -18,7 +18,7 @@
 #include "gui/work/configuration_path.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "topologies/compiling/compile.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 
 namespace nines::gui {
 namespace {
@@ -38,7 +38,7 @@ std::string portable_design_text(const LoadResult& design) {
 bool drops_comments_or_types(const LoadResult& design, const std::string& new_text) {
   return std::ranges::count(new_text, '#') < std::ranges::count(design.source.text(), '#') ||
          (design.root.find("types") != nullptr &&
-          EditableYamlText(new_text).find({"types"}) == nullptr);
+          YamlText(new_text).root().find("types") == nullptr);
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/key_labels.hpp"
 #include "topologies/editing/design_diff.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

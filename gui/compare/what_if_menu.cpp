@@ -8,7 +8,7 @@
 #include "engine/base/lists.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/parts.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include <QGraphicsScene>
 
 #include "gui/diagram/items.hpp"
-#include "topologies/editing/text/positions.hpp"
+#include "topologies/editing/operations/positions.hpp"
 
 namespace nines::gui {
 

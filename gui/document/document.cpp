@@ -8,9 +8,8 @@
 #include <QSaveFile>
 #include <QUndoCommand>
 
-#include "topologies/editing/text/line_wrapping.hpp"
-#include "topologies/editing/text/long_form.hpp"
-#include "topologies/editing/text/redundancy.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/redundancy.hpp"
 
 namespace nines::gui {
 namespace {
@@ -201,18 +200,17 @@ bool Document::is_modified_on_disk() const {
 }
 
 bool Document::apply_edit(const QString& description,
-                          const std::function<bool(EditableYamlText&)>& edit,
+                          const std::function<bool(EditableDocument&)>& edit,
                           const QString& merge_key) {
-  const EditableYamlText original(text());
-  EditableYamlText edited = in_long_form(text());
-  const std::string unedited = edited.text();
-  if (!edited.is_valid_yaml() || !edit(edited) || !edited.is_valid_yaml()) {
+  EditableDocument edited(text());
+  const std::optional<std::string> new_text =
+      edited.is_valid_yaml() && edit(edited) ? edited.text() : std::nullopt;
+  if (!new_text) {
     Q_EMIT edit_rejected(description);
     return false;
   }
-  if (edited.text() == unedited) return false;
-  wrap_new_long_lines(edited, original);
-  undo_stack_.push(new TextEditCommand(*this, description, text(), edited.text(), merge_key));
+  if (*new_text == text()) return false;
+  undo_stack_.push(new TextEditCommand(*this, description, text(), *new_text, merge_key));
   return true;
 }
 
@@ -225,13 +223,13 @@ void Document::replace_text(const QString& description, const std::string& yaml)
 
 QString Document::make_redundant(const QString& name) {
   std::string clone;
-  apply_edit(
+  const bool is_changed = apply_edit(
       tr("Make %1 redundant").arg(QString::fromStdString(strip_domain_prefix(name.toStdString()))),
-      [&](EditableYamlText& edit) {
+      [&](EditableDocument& edit) {
         clone = nines::make_redundant(edit, name.toStdString(), load_result_.data_files);
         return true;
       });
-  return QString::fromStdString(clone);
+  return is_changed ? QString::fromStdString(clone) : QString();
 }
 
 void Document::set_text_from_editor(const std::string& typed_text) {

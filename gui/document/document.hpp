@@ -10,7 +10,7 @@
 #include <QString>
 #include <QUndoStack>
 
-#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/editing/operations/topology_edits.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
@@ -64,10 +64,10 @@ class Document final : public QObject {
   bool is_modified() const { return !undo_stack_.isClean() || opened_as_modified_; }
   QUndoStack& undo_stack() { return undo_stack_; }
 
-  /// Runs `edit` as one undo command, and wraps the lines that it made too long. Returns false,
-  /// with no change, if `edit` fails or leaves the text the same. Edits in quick succession with
-  /// the same non-empty `merge_key` are merged.
-  bool apply_edit(const QString& description, const std::function<bool(EditableYamlText&)>& edit,
+  /// Runs `edit` as one undo command. Returns false, with no change, if `edit` fails, cannot be
+  /// written into the text or leaves it the same. Edits in quick succession with the same non-empty
+  /// `merge_key` are merged.
+  bool apply_edit(const QString& description, const std::function<bool(EditableDocument&)>& edit,
                   const QString& merge_key = {});
   /// Replaces the whole design with `yaml`, as one undo command.
   void replace_text(const QString& description, const std::string& yaml);

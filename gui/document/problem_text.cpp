@@ -6,7 +6,7 @@
 #include <QCoreApplication>
 
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 
 namespace nines::gui {
 namespace {

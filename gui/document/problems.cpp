@@ -7,7 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/next_step.hpp"
+#include "topologies/editing/operations/next_step.hpp"
 
 namespace nines::gui {
 
@@ -137,11 +137,7 @@ void Problems::apply_fix(std::size_t problem_index, QWidget& button) {
 }
 
 void Problems::apply(const QuickFix& fix) {
-  if (!document_.is_valid_yaml())
-    return document_.replace_text(label_of(fix), std::string(fix.fixed_document_text));
-  document_.apply_edit(label_of(fix), [&](EditableYamlText& edit) {
-    return edit.replace_text_range(0, edit.text().size(), fix.fixed_document_text);
-  });
+  document_.replace_text(label_of(fix), std::string(fix.fixed_document_text));
 }
 
 }  // namespace nines::gui

@@ -3,7 +3,7 @@
 
 #include "gui/document/relation_picker.hpp"
 #include "gui/work/task.hpp"
-#include "topologies/editing/text/quick_fixes.hpp"
+#include "topologies/editing/operations/quick_fixes.hpp"
 
 namespace nines::gui {
 

@@ -102,9 +102,7 @@ void RelationPicker::offer_in_list(const RelationChoices& choices, QWidget& anch
 void RelationPicker::add(const RelationEdit& relation) {
   const RelationTrial trial = try_relation(document_.load_result(), relation);
   if (!trial.text) return report_refusal(trial.reason);
-  document_.apply_edit(describe(relation), [&](EditableYamlText& edit) {
-    return edit.replace_text_range(0, edit.text().size(), *trial.text);
-  });
+  document_.replace_text(describe(relation), *trial.text);
 }
 
 void RelationPicker::report_refusal(const Message& reason) {

@@ -4,7 +4,7 @@
 #include <QMenu>
 
 #include "gui/document/document.hpp"
-#include "topologies/editing/text/relation_choices.hpp"
+#include "topologies/editing/operations/relation_choices.hpp"
 
 namespace nines::gui {
 

@@ -23,7 +23,7 @@
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/format/key_labels.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"
@@ -295,9 +295,9 @@ bool PropertySheet::has_mixed_values(const KeyPath& path) const {
 
 bool PropertySheet::apply_to_selection(
     const QString& description, const KeyPath& path,
-    const std::function<bool(EditableYamlText&, const KeyPath&)>& edit_path) {
+    const std::function<bool(EditableDocument&, const KeyPath&)>& edit_path) {
   const std::vector<KeyPath> all_paths = path_in_each_selected_element(path);
-  return document_.apply_edit(description, [&](EditableYamlText& edit) {
+  return document_.apply_edit(description, [&](EditableDocument& edit) {
     return std::all_of(all_paths.begin(), all_paths.end(),
                        [&](const KeyPath& key_path) { return edit_path(edit, key_path); });
   });
@@ -592,7 +592,7 @@ void PropertySheet::write_value(const KeyPath& path, ValueType type, const QStri
     yaml_value = yaml_scalar(yaml_value, true);
   }
   apply_to_selection(tr("Set %1").arg(key), path,
-                     [&](EditableYamlText& edit, const KeyPath& key_path) {
+                     [&](EditableDocument& edit, const KeyPath& key_path) {
                        return is_already_chosen(edit.find(key_path)) ||
                               set_uncited_value(edit, key_path, yaml_value);
                      });
@@ -602,7 +602,7 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
   const RowInfo info = row_info(row);
   if (info.parameter->type == ValueType::list) {
     apply_to_selection(tr("Add %1").arg(translate_text(info.new_entry_schema->name)), info.path,
-                       [](EditableYamlText& edit, const KeyPath& key_path) {
+                       [](EditableDocument& edit, const KeyPath& key_path) {
                          return edit.append(key_path, "{}");
                        });
     return;
@@ -629,7 +629,7 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
   // A failure mode needs `mttf` and `mttr`, so start it with example values.
   const bool is_failure_mode = info.new_entry_schema->name == "failure mode";
   apply_to_selection(tr("Add %1").arg(name), path,
-                     [&](EditableYamlText& edit, const KeyPath& key_path) {
+                     [&](EditableDocument& edit, const KeyPath& key_path) {
                        return edit.find(key_path) != nullptr ||
                               edit.set(key_path, is_failure_mode ? "{mttf: 1y, mttr: 4h}" : "{}");
                      });
@@ -638,7 +638,7 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
 void PropertySheet::remove_key(const KeyPath& path, const QString& name) {
   const YamlValue& root = document_.load_result().root;
   apply_to_selection(
-      tr("Remove %1").arg(name), path, [&](EditableYamlText& edit, const KeyPath& key_path) {
+      tr("Remove %1").arg(name), path, [&](EditableDocument& edit, const KeyPath& key_path) {
         return find_node(root, key_path) == nullptr || erase_value_and_citation(edit, key_path);
       });
 }

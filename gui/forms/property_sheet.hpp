@@ -79,7 +79,7 @@ class PropertySheet final : public QWidget {
   void write_value(const KeyPath& path, ValueType type, const QString& value);
   /// Calls `edit_path` with `path` in each selected element, as one undo command.
   bool apply_to_selection(const QString& description, const KeyPath& path,
-                          const std::function<bool(EditableYamlText&, const KeyPath&)>& edit_path);
+                          const std::function<bool(EditableDocument&, const KeyPath&)>& edit_path);
   /// Returns `path`, which is in the first selected element, and the same path in each other one.
   std::vector<KeyPath> path_in_each_selected_element(const KeyPath& path) const;
   bool has_mixed_values(const KeyPath& path) const;

@@ -15,10 +15,10 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/style/typed_values.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/compound_edits.hpp"
-#include "topologies/editing/text/default_settings.hpp"
-#include "topologies/editing/text/prices.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/compound_edits.hpp"
+#include "topologies/editing/operations/default_settings.hpp"
+#include "topologies/editing/operations/prices.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines::gui {
@@ -140,7 +140,7 @@ void ShortPropertyForm::showEvent(QShowEvent* event) {
   QScrollArea::showEvent(event);
 }
 
-bool ShortPropertyForm::write_typed_value(EditableYamlText& edit, const KeyPath& path,
+bool ShortPropertyForm::write_typed_value(EditableDocument& edit, const KeyPath& path,
                                           const std::string& value) {
   if (value.empty()) return erase_value_and_citation(edit, path);
   return set_uncited_value(edit, path, value.starts_with('{') ? value : yaml_scalar(value, true));
@@ -266,7 +266,7 @@ void ShortPropertyForm::add_choice_row(const QString& label, const QString& obje
   }
   connect(box, &QComboBox::currentIndexChanged, this, [this, label, choices, write](int row) {
     const std::string old_text = document_.text();
-    apply_form_edit(tr("Set %1").arg(label), [&](EditableYamlText& edit) {
+    apply_form_edit(tr("Set %1").arg(label), [&](EditableDocument& edit) {
       return write(edit, choices[static_cast<std::size_t>(row)].value);
     });
     // The choice was refused: show the design's value again, once this signal has returned.
@@ -298,7 +298,7 @@ void ShortPropertyForm::add_service_rows() {
                            ? KeyPath{"services", service.name, "objectives", "availability"}
                            : KeyPath{"objectives", "availability"};
   add_value_row(path, nullptr, tr("e.g. 99.9 %"), tr("Objective"),
-                [this, path](EditableYamlText& edit, const std::string& typed) {
+                [this, path](EditableDocument& edit, const std::string& typed) {
                   const TypedValue value =
                       typed.empty() ? TypedValue{} : read_typed_availability(to_qstring(typed));
                   return value.error.isEmpty() ? write_typed_value(edit, path, value.text)
@@ -315,7 +315,7 @@ void ShortPropertyForm::add_price_rows(const TopologyComponent& component,
     const std::string key = is_purchase ? "buy" : "run";
     const QString label = is_purchase ? tr("Price") : tr("Running cost");
     const auto write = [this, name = component.name, location, key, is_purchase](
-                           EditableYamlText& edit, const std::string& typed) {
+                           EditableDocument& edit, const std::string& typed) {
       const std::optional<std::string> price =
           typed.empty() ? typed
                         : parse_price(typed, design_currency(document_.displayed_topology()),
@@ -361,7 +361,7 @@ void ShortPropertyForm::add_location_row(const TopologyComponent& component) {
   }
   if (choices.size() == 1) return;
   add_choice_row(has_only_racks ? tr("Rack") : tr("Location"), "location", choices, current,
-                 [name = component.name](EditableYamlText& edit, const std::string& domain) {
+                 [name = component.name](EditableDocument& edit, const std::string& domain) {
                    return move_to_domain(edit, name, domain);
                  });
 }
@@ -380,7 +380,7 @@ void ShortPropertyForm::add_membership_row(std::size_t c) {
   if (choices.size() == 1 || current_groups.size() > 1) return;
   add_choice_row(
       tr("Group"), "group", choices, current_groups.empty() ? "" : current_groups.front(),
-      [name = topology.components[c].name](EditableYamlText& edit, const std::string& group) {
+      [name = topology.components[c].name](EditableDocument& edit, const std::string& group) {
         return move_to_group(edit, name, group);
       });
 }
@@ -419,7 +419,7 @@ void ShortPropertyForm::add_component_buttons(std::size_t c) {
       group->policy->uses_replication_streams ? tr("Make primary") : tr("Make active");
   connect(add_button(label, "make-primary"), &QPushButton::clicked, this,
           [this, label, group_name = group->name, name = topology.components[c].name] {
-            apply_form_edit(label, [&](EditableYamlText& edit) {
+            apply_form_edit(label, [&](EditableDocument& edit) {
               return make_primary(edit, group_name, name);
             });
           });

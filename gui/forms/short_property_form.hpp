@@ -17,7 +17,7 @@
 #include "gui/document/document.hpp"
 #include "gui/forms/vary_dialog.hpp"
 #include "gui/style/theme.hpp"
-#include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/editing/operations/replication_edits.hpp"
 
 namespace nines::gui {
 
@@ -53,9 +53,9 @@ class ShortPropertyForm final : public QScrollArea {
 
  private:
   /// Writes what the user typed or chose to the document.
-  using ValueWriter = std::function<bool(EditableYamlText&, const std::string& value)>;
+  using ValueWriter = std::function<bool(EditableDocument&, const std::string& value)>;
   /// Sets the key at `path` to text that the user typed. Empty text erases the key.
-  static bool write_typed_value(EditableYamlText& edit, const KeyPath& path,
+  static bool write_typed_value(EditableDocument& edit, const KeyPath& path,
                                 const std::string& value);
 
   void rebuild();
@@ -101,7 +101,7 @@ class ShortPropertyForm final : public QScrollArea {
   void add_membership_row(std::size_t component);
   void add_availability_row(const TopologyComponent& component, const KeyPath& path);
   /// Makes `typed` the only way in which the components at `path` fail without losing data.
-  bool write_availability(EditableYamlText& edit, const KeyPath& path, const std::string& component,
+  bool write_availability(EditableDocument& edit, const KeyPath& path, const std::string& component,
                           const std::string& typed);
   void add_heading_of_failure_modes();
   void add_failure_rows(const TopologyComponent& component, const KeyPath& path);
@@ -123,11 +123,11 @@ class ShortPropertyForm final : public QScrollArea {
   bool refuse(const QString& problem);
   void commit_field(QLineEdit& field, const KeyPath& path, const ValueWriter& write);
   /// Calls `write` with `path` in the entry of each component that the form stands for.
-  bool edit_selected_entries(EditableYamlText& edit, KeyPath path,
+  bool edit_selected_entries(EditableDocument& edit, KeyPath path,
                              const std::function<bool(const KeyPath&)>& write);
   void write_value(const KeyPath& path, const QString& name, const std::string& value);
   void apply_form_edit(const QString& description,
-                       const std::function<bool(EditableYamlText&)>& edit);
+                       const std::function<bool(EditableDocument&)>& edit);
 
   Document& document_;
   QStringList selected_names_;

@@ -119,7 +119,7 @@ void ShortPropertyForm::add_group_failure_rows(const TopologyGroup& group) {
     add_failure_rows(first, {"groups", group.declared_name()});
 }
 
-bool ShortPropertyForm::write_availability(EditableYamlText& edit, const KeyPath& path,
+bool ShortPropertyForm::write_availability(EditableDocument& edit, const KeyPath& path,
                                            const std::string& component, const std::string& typed) {
   if (typed.empty()) return true;
   // A bare number is a percentage, unless that would be less than 1 %.
@@ -160,7 +160,7 @@ void ShortPropertyForm::add_availability_row(const TopologyComponent& component,
   });
   QLineEdit* const field = make_line_edit(
       failures, tr("Availability"), is_mixed ? QString() : to_qstring(text), {},
-      [this, failures, name = component.name](EditableYamlText& edit, const std::string& typed) {
+      [this, failures, name = component.name](EditableDocument& edit, const std::string& typed) {
         return write_availability(edit, failures, name, typed);
       });
   field->setPlaceholderText(is_mixed                            ? tr("Mixed")

@@ -12,8 +12,8 @@
 #include "gui/style/style.hpp"
 #include "models/mechanisms/failover/detection.hpp"
 #include "topologies/document/inputs.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/default_settings.hpp"
 
 namespace nines::gui {
 namespace {
@@ -126,7 +126,7 @@ std::vector<std::string> main_timer_keys(const std::string& method) {
 }
 
 /// Sets the timer at `path`: groups, group, "detection", method, key.
-bool set_detection_timer(EditableYamlText& edit, const KeyPath& path, const std::string& value) {
+bool set_detection_timer(EditableDocument& edit, const KeyPath& path, const std::string& value) {
   const KeyPath detection(path.begin(), path.begin() + 3);
   const std::string& method = path[3];
   if (value.empty()) {
@@ -163,7 +163,7 @@ void ShortPropertyForm::add_group_rows(const TopologyGroup& group, const KeyPath
       choices.push_back({to_qstring(topology.name_of(member)), topology.name_of(member)});
     add_choice_row(group.policy->uses_replication_streams ? tr("Primary") : tr("Active"), "primary",
                    choices, topology.name_of(group.members.front()),
-                   [name = group.name](EditableYamlText& edit, const std::string& member) {
+                   [name = group.name](EditableDocument& edit, const std::string& member) {
                      return make_primary(edit, name, member);
                    });
   }
@@ -201,7 +201,7 @@ void ShortPropertyForm::add_replication_rows(const TopologyGroup& group, const K
   Choices modes = replication_mode_choices();
   if (is_mixed) modes.insert(modes.begin(), {tr("Mixed"), ""});
   add_choice_row(tr("Mode"), "replication-mode", modes, is_mixed ? "" : feeds.front().mode(),
-                 [name = group.declared_name()](EditableYamlText& edit, const std::string& mode) {
+                 [name = group.declared_name()](EditableDocument& edit, const std::string& mode) {
                    return mode.empty() || set_replication_mode(edit, name, mode);
                  });
   const std::string key = lag_key_of(feeds.front());
@@ -210,7 +210,7 @@ void ShortPropertyForm::add_replication_rows(const TopologyGroup& group, const K
   });
   if (!is_mixed && !key.empty() && shares_lag) {
     const KeyPath lag_path{path[0], path[1], "replication", key};
-    add_lag_row(feeds.front(), [lag_path, mode = feeds.front().mode()](EditableYamlText& edit,
+    add_lag_row(feeds.front(), [lag_path, mode = feeds.front().mode()](EditableDocument& edit,
                                                                        const std::string& value) {
       // Write the mode too, because `replication` must not become empty.
       return edit.set({lag_path[0], lag_path[1], "replication", "mode"}, mode) &&
@@ -259,7 +259,7 @@ void ShortPropertyForm::add_failover_rows(const TopologyGroup& group, const KeyP
                : detection_method_as_written(
                      find_node(document_.load_result().root, {path[0], path[1], "detection"}));
   add_choice_row(field_label("detection"), "detection", detection_choices(group, method), method,
-                 [name = group.declared_name()](EditableYamlText& edit, const std::string& chosen) {
+                 [name = group.declared_name()](EditableDocument& edit, const std::string& chosen) {
                    return set_detection_method(edit, name, chosen);
                  });
   for (const std::string& key : main_timer_keys(method)) {
@@ -267,14 +267,14 @@ void ShortPropertyForm::add_failover_rows(const TopologyGroup& group, const KeyP
     const Settings* const timers = is_valid ? &group.source->map("detection").map(method) : nullptr;
     add_value_row(timer_path, timers,
                   is_valid && timers->has(key) ? to_qstring(timers->at(key).source_text) : "", {},
-                  [timer_path](EditableYamlText& edit, const std::string& value) {
+                  [timer_path](EditableDocument& edit, const std::string& value) {
                     return set_detection_timer(edit, timer_path, value);
                   });
   }
   if (!group.source->has_or_invalid("failover")) return;
   const KeyPath failover_path{path[0], path[1], "failover"};
   add_value_row(failover_path, group.source.get(), "0s", {},
-                [failover_path](EditableYamlText& edit, const std::string& value) {
+                [failover_path](EditableDocument& edit, const std::string& value) {
                   // `failover` requires an explicit `detection`, so store the displayed method.
                   const KeyPath detection{failover_path[0], failover_path[1], "detection"};
                   return (value.empty() || edit.find(detection) != nullptr ||
@@ -305,11 +305,11 @@ void ShortPropertyForm::add_stream_rows(const ReplicaFeed& feed) {
   add_title(to_qstring(sender == replica ? "→ " + replica : sender + " → " + replica),
             tr("replication stream"));
   add_choice_row(tr("Mode"), "replication-mode", replication_mode_choices(), feed.mode(),
-                 [replica](EditableYamlText& edit, const std::string& mode) {
+                 [replica](EditableDocument& edit, const std::string& mode) {
                    return set_replica_mode(edit, replica, mode);
                  });
   if (const std::string key = lag_key_of(feed); !key.empty()) {
-    add_lag_row(feed, [replica, key](EditableYamlText& edit, const std::string& value) {
+    add_lag_row(feed, [replica, key](EditableDocument& edit, const std::string& value) {
       return set_replica_value(edit, replica, key, value.empty() ? "" : yaml_scalar(value, true));
     });
   }
@@ -329,7 +329,7 @@ void ShortPropertyForm::add_stream_rows(const ReplicaFeed& feed) {
           {(current == "after" ? tr("After %1") : tr("Up to %1 behind")).arg(time), current});
     }
     add_choice_row(tr("Promote"), "stale-promotion", choices, current,
-                   [group](EditableYamlText& edit, const std::string& chosen) {
+                   [group](EditableDocument& edit, const std::string& chosen) {
                      return split_from_name_range(edit, group) &&
                             write_typed_value(edit, {"groups", group, "stale_promotion"},
                                               chosen == "never" ? "" : chosen);
@@ -346,7 +346,7 @@ void ShortPropertyForm::add_stream_rows(const ReplicaFeed& feed) {
 /// Applies an edit from the form. If the form shows a replication stream, it keeps showing it,
 /// although the arrow is renamed when the replica gets or loses an entry under `streams`.
 void ShortPropertyForm::apply_form_edit(const QString& description,
-                                        const std::function<bool(EditableYamlText&)>& edit) {
+                                        const std::function<bool(EditableDocument&)>& edit) {
   const std::optional<ReplicaFeed> feed = selected_feed();
   if (!feed) return void(document_.apply_edit(description, edit));
   {

@@ -9,8 +9,8 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/default_settings.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
@@ -41,7 +41,7 @@ void ShortPropertyForm::commit_field(QLineEdit& field, const KeyPath& path,
   refusal_.clear();
   if (write) {
     apply_form_edit(tr("Set %1").arg(name),
-                    [&](EditableYamlText& edit) { return write(edit, value); });
+                    [&](EditableDocument& edit) { return write(edit, value); });
   } else {
     write_value(path, name, value);
   }
@@ -54,7 +54,7 @@ bool ShortPropertyForm::refuse(const QString& problem) {
   return true;
 }
 
-bool ShortPropertyForm::edit_selected_entries(EditableYamlText& edit, KeyPath path,
+bool ShortPropertyForm::edit_selected_entries(EditableDocument& edit, KeyPath path,
                                               const std::function<bool(const KeyPath&)>& write) {
   if (const std::vector<std::string> members = members_sharing(path); !members.empty()) {
     return edit_entries_of(edit, members, [&](KeyPath entry) {
@@ -77,7 +77,7 @@ void ShortPropertyForm::write_value(const KeyPath& path, const QString& name,
                .arg(to_qstring(value)));
     return;
   }
-  apply_form_edit(tr("Set %1").arg(name), [&](EditableYamlText& edit) {
+  apply_form_edit(tr("Set %1").arg(name), [&](EditableDocument& edit) {
     return edit_selected_entries(edit, path, [&](const KeyPath& shown) {
       KeyPath written = shown;
       written.back() = key_for_value(shown, value);

@@ -9,7 +9,7 @@
 #include "gui/style/saved_file.hpp"
 #include "gui/style/typed_values.hpp"
 #include "studies/teaching/lesson/grading.hpp"
-#include "topologies/editing/text/prices.hpp"
+#include "topologies/editing/operations/prices.hpp"
 
 namespace nines::gui {
 

@@ -13,7 +13,7 @@
 #include "gui/style/typed_values.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "topologies/document/readable_name.hpp"
-#include "topologies/editing/text/prices.hpp"
+#include "topologies/editing/operations/prices.hpp"
 
 namespace nines::gui {
 namespace {

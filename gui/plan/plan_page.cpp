@@ -18,7 +18,7 @@
 #include "gui/work/configuration_path.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

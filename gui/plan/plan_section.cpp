@@ -10,9 +10,9 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
 #include "studies/planning/search/size_ladder.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/long_form.hpp"
-#include "topologies/editing/text/prices.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/prices.hpp"
 
 namespace nines::gui {
 
@@ -132,14 +132,15 @@ QString PlanSection::design_value(const KeyPath& path) const {
 }
 
 QString PlanSection::edit_design(const QString& description,
-                                 const std::function<bool(EditableYamlText&)>& edit) {
+                                 const std::function<bool(EditableDocument&)>& edit) {
   const LoadResult& design = document_.load_result();
-  EditableYamlText trial = in_long_form(document_.text());
-  if (!edit(trial)) {
+  EditableDocument trial(document_.text());
+  const std::optional<std::string> text = edit(trial) ? trial.text() : std::nullopt;
+  if (!text) {
     return Planning::tr(
         "The file shares this value with others, so it can be changed only in the YAML tab.");
   }
-  LoadResult edited = load_topology(design.source.path(), trial.text(), design.data_files);
+  LoadResult edited = load_topology(design.source.path(), *text, design.data_files);
   // The numbers of hosts and disks are what the plan finds, so they must not limit the demand.
   if (lacks_only_room(edited))
     edited = with_enough_room(edited, OwnedModels::stay).value_or(edited);
@@ -151,7 +152,7 @@ QString PlanSection::edit_design(const QString& description,
 QString PlanSection::set_design_value(const QString& label, const KeyPath& path,
                                       const std::string& value) {
   if (QString problem = ambiguity_of(value); !problem.isEmpty()) return problem;
-  return edit_design(Planning::tr("Set %1").arg(label), [&](EditableYamlText& edit) {
+  return edit_design(Planning::tr("Set %1").arg(label), [&](EditableDocument& edit) {
     return value.empty() ? erase_value_and_citation(edit, path)
                          : set_uncited_value(edit, path, yaml_scalar(value, true));
   });

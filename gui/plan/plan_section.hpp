@@ -81,7 +81,7 @@ class PlanSection : public QWidget {
   /// Applies `edit` as one undo step. If that would make the design invalid, changes nothing and
   /// returns the reason.
   QString edit_design(const QString& description,
-                      const std::function<bool(EditableYamlText&)>& edit);
+                      const std::function<bool(EditableDocument&)>& edit);
   /// Calls `edit_design` to set the key at `path`, or to remove it if `value` is empty.
   QString set_design_value(const QString& label, const KeyPath& path, const std::string& value);
   /// Returns a field for an amount of money, per `period` if that is not empty. `write` receives

@@ -113,7 +113,7 @@ void PriceSection::add_currency_and_horizon_row() {
   connect(box, &QComboBox::activated, this, [this, box] {
     const std::string currency = to_utf8(box->currentText());
     edit_design(Planning::tr("Set %1").arg(box->accessibleName()),
-                [&](EditableYamlText& edit) { return set_currency(edit, currency); });
+                [&](EditableDocument& edit) { return set_currency(edit, currency); });
     Q_EMIT currency_chosen(currency);
   });
   const int row = next_row();
@@ -222,7 +222,7 @@ QString PriceSection::write_price(const PricedItem& item, const std::string& key
     if (amount(key == "salvage" ? value : price_of(topology(), component, "salvage")) > amount(buy))
       return Planning::tr("The salvage value cannot be higher than the purchase price.");
   }
-  return edit_design(Planning::tr("Set %1").arg(Planning::tr("price")), [&](EditableYamlText& e) {
+  return edit_design(Planning::tr("Set %1").arg(Planning::tr("price")), [&](EditableDocument& e) {
     return set_price(e, item.components, key, value);
   });
 }

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "gui/plan/plan_section.hpp"
-#include "topologies/editing/text/prices.hpp"
+#include "topologies/editing/operations/prices.hpp"
 
 namespace nines::gui {
 

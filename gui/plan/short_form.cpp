@@ -7,9 +7,9 @@
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/inputs.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/topology_edits.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/topology_edits.hpp"
 #include "topologies/features/objectives/costs.hpp"
 #include "topologies/language/names.hpp"
 
@@ -184,7 +184,7 @@ void QuoteSection::add_price_field(const Quote& quote, const std::string& key, i
                                       : Planning::tr("Monthly running cost of %1"))
                             .arg(entry_label(quote.path));
   const auto write = [this, path, label, key, quote](const std::string& price) {
-    return edit_design(Planning::tr("Set %1").arg(label), [&](EditableYamlText& edit) {
+    return edit_design(Planning::tr("Set %1").arg(label), [&](EditableDocument& edit) {
       if (price.empty()) return erase_value_and_citation(edit, path);
       if (!set_uncited_value(edit, path, yaml_scalar(price, true))) return false;
       // Without a citation of its own, the price would inherit `placeholder` again. This fails if
@@ -212,7 +212,7 @@ void QuoteSection::add_owned_field(const Quote& quote, int row) {
     std::size_t left = typed.toUInt(&is_count);
     if (!is_count && !typed.isEmpty())
       return Planning::tr("“%1” is not a whole number.").arg(typed);
-    return edit_design(Planning::tr("Set %1").arg(label), [&](EditableYamlText& edit) {
+    return edit_design(Planning::tr("Set %1").arg(label), [&](EditableDocument& edit) {
       return std::ranges::all_of(quote.entries, [&](const KeyPath& entry) {
         const std::size_t owned = &entry == &quote.entries.back()
                                       ? left

@@ -6,7 +6,7 @@
 #include "gui/results/summary_sections.hpp"
 #include "gui/results/value_dialog.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/operations/default_settings.hpp"
 
 namespace nines::gui {
 namespace {
@@ -136,7 +136,7 @@ void Remedies::apply(const report::Remedy& remedy) {
     connect(dialog, &QDialog::accepted, this, [this, remedy] { Q_EMIT design_edited(remedy); });
     dialog->open();
   } else if (remedy.kind == RemedyKind::enter_typical_values) {
-    const auto enter = [&](EditableYamlText& edit) {
+    const auto enter = [&](EditableDocument& edit) {
       return enter_typical_values(edit, remedy.idealisations);
     };
     if (document_.validated_topology() &&

@@ -8,7 +8,7 @@
 #include "gui/work/task.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
-#include "topologies/editing/text/positions.hpp"
+#include "topologies/editing/operations/positions.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trim.hpp"
 

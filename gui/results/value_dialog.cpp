@@ -8,7 +8,7 @@
 #include <QVBoxLayout>
 
 #include "gui/style/formatting.hpp"
-#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
 
 namespace nines::gui {
 
@@ -44,7 +44,7 @@ ValueDialog::ValueDialog(Document& document, ValueQuestion question, QWidget& pa
 
 void ValueDialog::accept() {
   const TypedValue value = question_.read(field_->text().trimmed());
-  const auto set_value = [&](EditableYamlText& edit) {
+  const auto set_value = [&](EditableDocument& edit) {
     return set_uncited_value(edit, question_.path, yaml_scalar(value.text, true));
   };
   const auto show_error = [this](const QString& text) {
@@ -53,15 +53,15 @@ void ValueDialog::accept() {
     field_->selectAll();
   };
   if (!value.error.isEmpty()) return show_error(value.error);
-  EditableYamlText trial(document_.text());
-  if (!set_value(trial))
-    return show_error(tr("This value cannot be set here. Set it on the Design page."));
+  EditableDocument trial(document_.text());
+  const std::optional<std::string> text = set_value(trial) ? trial.text() : std::nullopt;
+  if (!text) return show_error(tr("This value cannot be set here. Set it on the Design page."));
   const LoadResult& current = document_.load_result();
   const LoadResult loaded =
-      load_topology(current.source.path(), trial.text(), current.data_files, ComputeHash::no);
+      load_topology(current.source.path(), *text, current.data_files, ComputeHash::no);
   if (!loaded.topology) {
     // An error elsewhere than in the value is a conflict with the rest of the design.
-    const YamlValue* const node = trial.find(question_.path);
+    const YamlValue* const node = find_node(loaded.root, question_.path);
     const bool is_conflict =
         node != nullptr && !loaded.errors.empty() &&
         std::ranges::none_of(loaded.errors, [&](const Diagnostic& error) {

@@ -17,8 +17,8 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
 #include "studies/sweeps/design_cache.hpp"
-#include "topologies/editing/text/alternatives.hpp"
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::gui {
@@ -343,9 +343,9 @@ void StudiesPage::save_study(const QString& path) {
                      report::Overwrite::own_output)
       .write(base.data_files.contents.empty() ? base.source.text()
                                               : expanded_text_of_variant(base, base));
-  EditableYamlText study(sweep.texts.study_text);
+  EditableDocument study(sweep.texts.study_text);
   study.set({"topology"}, yaml_scalar(to_utf8(name), false));
-  study_file.write(study.text());
+  study_file.write(study.text().value_or(sweep.texts.study_text));
 }
 
 void StudiesPage::prompt_export() {
@@ -394,8 +394,8 @@ void StudiesPage::list_bundled_studies() {
   examples_->setAccessibleName(tr("Examples"));
   for (const std::string& name : study_library_names()) {
     const std::string path = study_library_path(name);
-    const EditableYamlText study(read_text_file(path, kMaxDocumentBytes).text);
-    const YamlValue* const title = study.find({"title"});
+    const YamlText study(read_text_file(path, kMaxDocumentBytes).text);
+    const YamlValue* const title = study.root().find("title");
     auto* const item = new QListWidgetItem(
         title == nullptr ? to_qstring(name) : translate_text(title->text, "library"), examples_);
     item->setData(Qt::UserRole, to_qstring(path));

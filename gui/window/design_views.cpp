@@ -150,7 +150,7 @@ void DesignViews::rename(const QString& name, const QString& new_name) {
     return;
   }
   const bool renamed = document_.apply_edit(
-      tr("Rename %1 to %2").arg(bare_name, new_name), [&](EditableYamlText& edit) {
+      tr("Rename %1 to %2").arg(bare_name, new_name), [&](EditableDocument& edit) {
         return rename_element(edit, name.toStdString(), new_name.toStdString());
       });
   if (!renamed) return;

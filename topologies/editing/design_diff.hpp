@@ -1,5 +1,5 @@
 // Compares what two designs mean, key by key, however each is written. Plans, reviews and the GUI
-// put this one list into words. tree_diff.hpp compares how they are written.
+// put this one list into words. text/splice.hpp compares how they are written.
 #pragma once
 
 #include <cstdint>

@@ -37,22 +37,6 @@ std::string subrange_of(const std::string& key, const std::string& first, const 
   return fmt::format("{}[{}..{}]{}", key.substr(0, open), number(first), number(last), suffix);
 }
 
-/// Splits the ranges of `section` that are partly in `selected`. Returns the selected keys.
-std::vector<std::string> split_ranges(YamlValue& section, const MemberNames& selected) {
-  std::vector<MapEntry> entries;
-  std::vector<std::string> selected_keys;
-  for (const MapEntry& entry : section.entries) {
-    for (const RangePiece& piece : cut_range(entry.key.text, selected)) {
-      entries.push_back(entry);
-      entries.back().key.text = piece.key;
-      entries.back().key.offset_in_name_range += piece.offset;
-      if (piece.is_selected) selected_keys.push_back(piece.key);
-    }
-  }
-  section.entries = std::move(entries);
-  return selected_keys;
-}
-
 /// Returns the range from the first to the last of `names`, or "" if that has other members.
 std::string range_with_members(const std::vector<std::string>& names) {
   const std::optional<NumberedName> first = split_at_last_number(names.front());
@@ -248,6 +232,21 @@ std::vector<RangePiece> cut_range(const std::string& key, const MemberNames& sel
         {subrange_of(key, names[begin], names[end - 1]), static_cast<std::uint32_t>(begin), is_in});
   }
   return pieces;
+}
+
+std::vector<std::string> split_ranges(YamlValue& section, const MemberNames& selected) {
+  std::vector<MapEntry> entries;
+  std::vector<std::string> selected_keys;
+  for (const MapEntry& entry : section.entries) {
+    for (const RangePiece& piece : cut_range(entry.key.text, selected)) {
+      entries.push_back(entry);
+      entries.back().key.text = piece.key;
+      entries.back().key.offset_in_name_range += piece.offset;
+      if (piece.is_selected) selected_keys.push_back(piece.key);
+    }
+  }
+  section.entries = std::move(entries);
+  return selected_keys;
 }
 
 bool allows_name_ranges(const std::string& section) {

@@ -29,6 +29,9 @@ struct RangePiece {
 /// Cuts `key` into pieces whose members are either all in `selected` or all outside it:
 /// `web-[1..4]` with web-2 selected gives `web-1`, `web-2` and `web-[3..4]`.
 std::vector<RangePiece> cut_range(const std::string& key, const std::set<std::string>& selected);
+/// Cuts the entries of `section` in this way. Each piece is a copy of its entry, and records its
+/// offset in the range. Returns the keys of the selected pieces.
+std::vector<std::string> split_ranges(YamlValue& section, const std::set<std::string>& selected);
 
 /// The members of one entry of a section that a name or name range selects.
 struct SelectedMembers {

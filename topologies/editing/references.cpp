@@ -1,8 +1,10 @@
 #include "topologies/editing/references.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
+#include "engine/base/check.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/standard_spellings.hpp"
@@ -189,6 +191,20 @@ ReferenceChanges changes_for_removed_members(const References& references,
     }
   }
   return changes;
+}
+
+void apply_reference_changes(const ReferenceChanges& changes, YamlValue& entry,
+                             EmptyParents empty_parents) {
+  // Going backwards keeps the indices of list items valid.
+  for (const ReferenceChange& change : std::views::reverse(changes)) {
+    CHECK(!change.removes_entry(), "the entry '{}' must be removed as a whole", change.path[1]);
+    const KeyPath path(change.path.begin() + kEntryPathLength, change.path.end());
+    if (change.new_text.empty()) {
+      erase_node(entry, path, empty_parents);
+    } else {
+      node_to_edit(entry, path)->text = change.new_text;
+    }
+  }
 }
 
 }  // namespace nines

@@ -1,6 +1,5 @@
 // Finds the keys that refer to other entries, and decides what becomes of such a key when entries
-// are removed. The result is a list of changes: removal.cpp applies it to the parsed tree, and
-// text/reference_edits.cpp to the YAML text.
+// are removed. removal.cpp uses it for `--without`, and operations/reference_edits.cpp for editors.
 #pragma once
 
 #include <functional>
@@ -8,7 +7,7 @@
 #include <vector>
 
 #include "models/declarations/declaration.hpp"
-#include "topologies/language/yaml_value.hpp"
+#include "topologies/editing/tree_edits.hpp"
 
 namespace nines {
 
@@ -35,7 +34,7 @@ References references_of_entry(const Parameter& section, const std::string& name
 std::vector<References> references_by_entry(const YamlValue& root);
 
 /// One change that a removal calls for. The paths in a list of them are those of the unchanged
-/// document, in document order, so apply the last change first.
+/// document, in document order.
 struct ReferenceChange {
   KeyPath path;
   std::string new_text = {};  ///< empty: erase the key or list item
@@ -60,5 +59,9 @@ ReferenceChanges changes_for_removed_names(const References& references,
 /// Returns the changes that rid a group's per-member lists of the numbers of removed members.
 ReferenceChanges changes_for_removed_members(const References& references,
                                              const std::vector<bool>& is_member_kept);
+
+/// Makes the changes of `entry`, which must not be among the entries that they remove.
+void apply_reference_changes(const ReferenceChanges& changes, YamlValue& entry,
+                             EmptyParents empty_parents);
 
 }  // namespace nines

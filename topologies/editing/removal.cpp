@@ -44,24 +44,6 @@ bool can_refer_to(const Parameter& parameter, const std::string& section) {
          std::ranges::any_of(it->second, [&](NameKind kind) { return parameter.refers_to(kind); });
 }
 
-/// Applies the changes for one entry, which must stay, to its parsed value.
-void apply_to_entry(const ReferenceChanges& changes, YamlValue& entry) {
-  for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
-    const KeyPath& path = change->path;
-    // The cast is safe, because `entry` is not const.
-    auto& parent = const_cast<YamlValue&>(*find_node(entry, {path.begin() + 2, path.end() - 1}));
-    const auto child = std::ranges::find(parent.entries, path.back(),
-                                         [](const MapEntry& e) { return e.key.text; });
-    if (child == parent.entries.end()) {
-      parent.items.erase(parent.items.begin() + std::stol(path.back()));
-    } else if (change->new_text.empty()) {
-      parent.entries.erase(child);
-    } else {
-      child->value.text = change->new_text;
-    }
-  }
-}
-
 class CascadingEntryRemover {
  public:
   explicit CascadingEntryRemover(YamlValue& root) : root_(root) {}
@@ -213,8 +195,9 @@ class CascadingEntryRemover {
     const ReferenceChanges changes =
         changes_for_removed_names(references, is_removed, Dependants::remove);
     if (!changes.empty() && changes.front().removes_entry()) return false;
-    apply_to_entry(changes_for_removed_members(references, is_member_kept), entry);
-    apply_to_entry(changes, entry);
+    apply_reference_changes(changes_for_removed_members(references, is_member_kept), entry,
+                            EmptyParents::keep);
+    apply_reference_changes(changes, entry, EmptyParents::keep);
     return true;
   }
 

@@ -1,8 +1,8 @@
 // What-if analysis: applies `--set` and `--without` to a loaded topology without editing its file.
 //
-// This folder changes topology documents. Its files edit the parsed tree, for the command line and
-// for studies; text/ edits the YAML text, for the GUI. Both follow the rules of range_edits.hpp and
-// references.hpp.
+// This folder changes topology documents, always on the parsed tree. Its files serve the command
+// line and studies; operations/ builds the edits of the GUI and the search from them, and text/
+// writes an edited tree back into its text.
 #pragma once
 
 #include <string>

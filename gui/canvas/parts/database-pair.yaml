@@ -1,4 +1,4 @@
-# The group gets its lag, detection and failover time from topologies/editing/text/default_settings.cpp.
+# The group gets its lag, detection and failover time from topologies/editing/operations/default_settings.cpp.
 components:
   db-1:
     kind: node

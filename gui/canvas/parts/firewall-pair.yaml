@@ -1,4 +1,4 @@
-# The group gets its VRRP timers from topologies/editing/text/default_settings.cpp.
+# The group gets its VRRP timers from topologies/editing/operations/default_settings.cpp.
 components:
   fw-1: {kind: firewall, part: firewall}
   fw-2: {kind: firewall, part: firewall}

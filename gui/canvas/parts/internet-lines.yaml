@@ -1,4 +1,4 @@
-# The group gets its detection time from topologies/editing/text/default_settings.cpp.
+# The group gets its detection time from topologies/editing/operations/default_settings.cpp.
 components:
   isp-1: {kind: internet, part: internet-line}
   isp-2: {kind: internet, part: internet-line}

@@ -1,4 +1,4 @@
-# The group gets its VRRP timers from topologies/editing/text/default_settings.cpp.
+# The group gets its VRRP timers from topologies/editing/operations/default_settings.cpp.
 components:
   lb-1: {kind: load_balancer, part: load-balancer-appliance}
   lb-2: {kind: load_balancer, part: load-balancer-appliance}

@@ -1,3 +1,3 @@
-# What it backs up gets the schedule from topologies/editing/text/default_settings.hpp.
+# What it backs up gets the schedule from topologies/editing/operations/default_settings.hpp.
 components:
   backup: {kind: storage, part: nas}

@@ -1,4 +1,4 @@
-# Guests get their restart times from topologies/editing/text/default_settings.hpp.
+# Guests get their restart times from topologies/editing/operations/default_settings.hpp.
 components:
   host-1: {kind: node, part: server-x86, restart: 5min, source: {restart: round}}
   host-2: {kind: node, part: server-x86, restart: 5min, source: {restart: round}}

@@ -1,4 +1,4 @@
-# The group gets its health checks from topologies/editing/text/default_settings.cpp.
+# The group gets its health checks from topologies/editing/operations/default_settings.cpp.
 components:
   web-1:
     kind: node

@@ -12,7 +12,7 @@
 #include "studies/report/format/output.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "topologies/editing/changes/generator.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/importing/input_format.hpp"
 #include "topologies/language/reader.hpp"
 

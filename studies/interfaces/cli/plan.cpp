@@ -26,7 +26,8 @@
 #include "studies/sweeps/resume.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/changes/side_effects.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/text/yaml_text.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::cli {
@@ -201,7 +202,10 @@ DesignFile chosen_design_file(const PlanCommandOptions& options, const LoadedStu
   std::string text = study.search && design.data_files.contents.empty()
                          ? design.source.text()
                          : text_of_variant(*loaded.base_topology, design);
-  if (is_undecided) text.insert(0, "# UNDECIDED: the best design when `nines plan` was stopped.\n");
+  if (is_undecided) {
+    text.insert(
+        0, "# UNDECIDED: the best design when `nines plan` was stopped." + line_ending_of(text));
+  }
   std::string path = options.design_path;
   for (int number = 1; path.empty(); ++number) {
     path = fmt::format("{}-chosen{}.yaml", design.topology->name,

@@ -23,7 +23,7 @@
 #include "studies/sweeps/study_update.hpp"
 #include "studies/teaching/lesson/files.hpp"
 #include "topologies/document/library.hpp"
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 
 namespace nines::cli {
 namespace {
@@ -243,11 +243,14 @@ std::optional<LoadedStudy> load_study_with_options(const StudyOptions& options) 
   if (!loaded || (settings.empty() && !options.steady_state && !options.monte_carlo_only))
     return loaded;
   StudySourceTexts texts = loaded->texts;
-  EditableYamlText text(texts.study_text);
-  if (!settings.empty() && !text.set_map_entries({}, settings))
-    throw report::UsageError("the options cannot be written into this study; edit its file");
+  EditableDocument text(texts.study_text);
+  const bool are_set = std::ranges::all_of(
+      settings, [&](const auto& setting) { return text.set({setting.first}, setting.second); });
   if (!options.precision.empty()) text.erase({"runs"});
-  texts.study_text = text.text();
+  const std::optional<std::string> edited = text.text();
+  if (!are_set || !edited)
+    throw report::UsageError("the options cannot be written into this study; edit its file");
+  texts.study_text = *edited;
   if (options.steady_state) texts.period = StudyPeriod::steady_state;
   texts.rare_event_sampling_disabled = options.monte_carlo_only;
   loaded = load_study(std::move(texts));

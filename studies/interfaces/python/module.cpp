@@ -29,7 +29,7 @@
 #include "studies/sweeps/store/store.hpp"
 #include "studies/sweeps/study_identity.hpp"
 #include "topologies/document/write.hpp"
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/structure/structural_analysis.hpp"

@@ -9,7 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/editing/changes/differences.hpp"
-#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 
 namespace nines {
 namespace {

@@ -9,7 +9,7 @@
 #include "studies/planning/search/search_space.hpp"
 #include "topologies/document/readable_name.hpp"
 #include "topologies/editing/changes/side_effects.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines {

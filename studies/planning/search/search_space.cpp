@@ -6,7 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/differences.hpp"
-#include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/editing/operations/replication_edits.hpp"
 
 namespace nines {
 namespace {

@@ -19,6 +19,7 @@
 #include "engine/base/message.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/output_options.hpp"
+#include "topologies/editing/text/yaml_text.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines::report {
@@ -52,10 +53,12 @@ std::string stamp_of(std::string text, OutputKind kind) {
 std::string with_stamp_as_comment(std::string text, OutputKind kind) {
   const bool is_yaml = kind.format == FileFormat::yaml;
   const std::string opening = fmt::format("{} {}", is_yaml ? "#" : "<!--", kStampWords);
-  if (!text.ends_with('\n')) text += '\n';
+  const std::string line_ending = line_ending_of(text);
+  if (!text.ends_with('\n')) text += line_ending;
   const std::size_t last_line = text.rfind('\n', text.size() - 2) + 1;
   if (text.compare(last_line, opening.size(), opening) == 0) text.resize(last_line);
-  return fmt::format("{}{}{}{}\n", text, opening, stamp_of(text, kind), is_yaml ? "" : " -->");
+  return fmt::format("{}{}{}{}{}", text, opening, stamp_of(text, kind), is_yaml ? "" : " -->",
+                     line_ending);
 }
 
 [[noreturn]] void throw_cannot_write(const std::string& path, int error_number) {

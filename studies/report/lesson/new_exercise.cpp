@@ -10,7 +10,7 @@
 #include "engine/base/text.hpp"
 #include "studies/report/lesson/step_text.hpp"
 #include "studies/teaching/lesson/files.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::report {

@@ -9,8 +9,8 @@
 #include "models/declarations/units.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "studies/sweeps/definition/factor.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/element_entries.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines {

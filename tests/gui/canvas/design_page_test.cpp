@@ -219,7 +219,7 @@ TEST_F(DesignPage, ProblemsNameTheFieldByItsLabelAndLeadToIt) {
   for (const auto& [key, focused] :
        {std::pair("failover", "Failover"), {"gives_up_after", "Properties"}}) {
     window().scene().clearSelection();
-    document().apply_edit("Slip", [path = KeyPath{"groups", "web", key}](EditableYamlText& edit) {
+    document().apply_edit("Slip", [path = KeyPath{"groups", "web", key}](EditableDocument& edit) {
       return edit.set(path, "soon");
     });
     wait_until_idle();
@@ -297,7 +297,7 @@ TEST_F(DesignPage, AMistypedTimerOrLagStaysInTheFormAndCanBeCorrected) {
   };
   mistype_and_correct("db", field_label("interval"));
   mistype_and_correct("far", field_label("lag"));
-  document().apply_edit("", [](EditableYamlText& edit) { return edit.erase({"streams"}); });
+  document().apply_edit("", [](EditableDocument& edit) { return edit.erase({"streams"}); });
   mistype_and_correct("db", field_label("lag"));
 }
 

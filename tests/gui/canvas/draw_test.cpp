@@ -64,7 +64,7 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
 
   // Add a failure mode to a node and edit it in the property sheet.
   w.property_sheet().show_element("node-1");
-  ASSERT_TRUE(document().apply_edit("failures", [](EditableYamlText& edit) {
+  ASSERT_TRUE(document().apply_edit("failures", [](EditableDocument& edit) {
     return edit.set({"components", "node-1", "failures", "crash"}, "{mttf: 60d, mttr: 5min}");
   }));
   QTreeWidgetItem* row = w.property_sheet().find_row({"failures", "crash", "mttr"});
@@ -412,7 +412,8 @@ TEST_F(CanvasEditing, ListsAreEditedAsCommaSeparatedText) {
   ASSERT_NE(w.property_sheet().find_row({"members"}), nullptr);
   EXPECT_EQ(w.property_sheet().find_row({"members"})->text(1).toStdString(), "a");
   w.property_sheet().set_value(w.property_sheet().find_row({"members"}), "a, b");
-  EXPECT_NE(document().text().find("members: [a, b]"), std::string::npos) << document().text();
+  EXPECT_NE(document().text().find("members:\n      - a\n      - b\n"), std::string::npos)
+      << document().text();
   EXPECT_TRUE(document().validated_topology());
 }
 

@@ -6,7 +6,7 @@
 #include "tests/gui/plan/user_input.hpp"
 #include "tests/gui/run_settings.hpp"
 #include "tests/support/paths.hpp"
-#include "topologies/editing/text/relation_edits.hpp"
+#include "topologies/editing/operations/relation_edits.hpp"
 #include "topologies/layout/cable_routing.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
@@ -223,7 +223,7 @@ TEST_F(Infrastructure, WhatUsersNeedIsDrawnAtOnce) {
   drop("Web servers");
   drop("NAS");
   answer("Keep the data of web on nas");
-  ASSERT_TRUE(document().apply_edit("need", [](EditableYamlText& edit) {
+  ASSERT_TRUE(document().apply_edit("need", [](EditableDocument& edit) {
     return add_relation(edit, {RelationEdit::Kind::needs, {"users"}, {"nas"}});
   }));
   EXPECT_TRUE(window().scene().edges().contains("needs:users"));

@@ -1,7 +1,7 @@
 // Tests that the Plan form's options produce the designs that they promise.
 #include "studies/planning/search/design_options.hpp"
 #include "tests/gui/plan/user_input.hpp"
-#include "topologies/editing/text/alternatives.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 
 #include <QMessageBox>
 #include <QTimer>

@@ -16,7 +16,7 @@
 #include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/standard_spellings.hpp"
 #include "topologies/loading/load.hpp"

@@ -1,4 +1,4 @@
-// Applies the steps of a change to the text of a design, and prices the result.
+// Applies the steps of a change to a design, and prices the result.
 #include <algorithm>
 #include <set>
 
@@ -9,22 +9,42 @@
 #include "topologies/editing/changes/relocate.hpp"
 #include "topologies/editing/design_diff.hpp"
 #include "topologies/editing/document_paths.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/compound_edits.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
+#include "topologies/editing/operations/redundancy.hpp"
+#include "topologies/editing/operations/topology_edits.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/alternatives.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/compound_edits.hpp"
-#include "topologies/editing/text/element_entries.hpp"
-#include "topologies/editing/text/long_form.hpp"
-#include "topologies/editing/text/redundancy.hpp"
-#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/editing/tree_edits.hpp"
 #include "topologies/editing/what_if.hpp"
 #include "topologies/features/failures/domains.hpp"
 
 namespace nines {
 namespace {
 
-LoadResult reloaded(const LoadResult& design, const EditableYamlText& edit) {
-  return load_topology(design.source.path(), edit.text(), design.data_files);
+/// Removes the empty failure domains from `edit`, if they are the only errors of `loaded`, which is
+/// its design. Returns the design that is left.
+LoadResult remove_empty_domains(EditableDocument& edit, LoadResult loaded) {
+  // The keys of an empty domain have no effect either, such as its `destroys_data`.
+  const auto may_be_about_empty_domain = [](const Diagnostic& error) {
+    return error.kind == DiagnosticKind::unused_entry ||
+           error.kind == DiagnosticKind::ineffective_key;
+  };
+  while (!loaded.topology && loaded.partial_topology &&
+         std::ranges::all_of(loaded.errors, may_be_about_empty_domain)) {
+    const Topology& topology = *loaded.partial_topology;
+    const ElementNames empty = names_of(topology, unused_domains(topology));
+    if (std::ssize(empty) <
+            std::ranges::count(loaded.errors, DiagnosticKind::unused_entry, &Diagnostic::kind) ||
+        !remove_elements(edit, empty))
+      break;
+    LoadResult reduced = load_edited_design(loaded, edit);
+    if (!reduced.topology && reduced.errors.empty()) break;  // the text cannot express it
+    loaded = std::move(reduced);
+  }
+  return loaded;
 }
 
 bool is_already_owned(const TopologyComponent* component) {
@@ -43,7 +63,7 @@ bool holds_tier(const Topology& topology, const std::string& domain) {
 class ChangeGenerator::Editor {
  public:
   Editor(const ChangeGenerator& generator, const LoadResult& design)
-      : generator_(generator), design_(design), edit_(in_long_form(design.source.text())) {}
+      : generator_(generator), design_(design), edit_(design.source.text()) {}
 
   bool apply(const ChangeStep& step) {
     const auto& [kind, target, value] = step;
@@ -56,10 +76,8 @@ class ChangeGenerator::Editor {
         return place(target, value);
       case ChangeStep::Kind::set_type:
         return set_key(target, {"type"}, yaml_scalar(value, true));
-      case ChangeStep::Kind::set_mode: {
-        const LoadResult before = reloaded(design_, edit_);
-        return adopt(before) && adopt(with_replication_mode(before, target, value));
-      }
+      case ChangeStep::Kind::set_mode:
+        return set_mode(target, value);
       case ChangeStep::Kind::add_witness:
         return add_witness(target, value);
       case ChangeStep::Kind::add_backup:
@@ -83,8 +101,9 @@ class ChangeGenerator::Editor {
   LoadResult failure() const { return invalid_.value_or(LoadResult{design_.source}); }
 
   LoadResult finish() {
-    LoadResult changed = without_empty_domains(reloaded(design_, edit_));
-    if (!adopt(changed)) return changed;
+    LoadResult changed = remove_empty_domains(edit_, load_edited_design(design_, edit_));
+    if (!changed.topology) return changed;
+    const YamlValue loaded_root = edit_.root();
     for (const TopologyGroup& group : changed.topology->groups)
       restore_stated_keys(*changed.topology, group);
     for (const TopologyComponent& component : changed.topology->components) {
@@ -96,15 +115,21 @@ class ChangeGenerator::Editor {
           !holds_tier(*changed.topology, name) && holds_tier(*design_.topology, name))
         give_up("domains." + name);
     }
-    return edit_.text() == changed.source.text() ? changed : reloaded(design_, edit_);
+    return are_equal_trees(edit_.root(), loaded_root) ? changed
+                                                      : load_edited_design(design_, edit_);
   }
 
  private:
-  bool adopt(const LoadResult& changed) {
-    if (changed.topology && changed.source.text() != edit_.text())
-      edit_ = EditableYamlText(changed.source.text());
-    if (!changed.topology) invalid_ = changed;
-    return changed.topology != nullptr;
+  /// Returns the topology of the steps so far. If they are invalid, records that and returns null.
+  LazilyCompiledTopologyPtr validate() {
+    LazilyCompiledTopologyPtr topology = edit_.load_tree(design_.data_files).topology;
+    if (!topology) invalid_ = load_edited_design(design_, edit_);  // errors need a text to point to
+    return topology;
+  }
+
+  bool set_mode(const std::string& group, const std::string& mode) {
+    const LazilyCompiledTopologyPtr before = validate();
+    return before && switch_replication_mode(edit_, *before, group, mode) && validate();
   }
 
   /// A group drops the keys that another replication mode or a single member cannot use. If it
@@ -127,10 +152,10 @@ class ChangeGenerator::Editor {
       const bool was_dropped = key.text == "replication"
                                    ? is_in_stated_mode
                                    : regains_peer && !last->source->is_explicit(key.text);
-      EditableYamlText trial = edit_;
+      EditableDocument trial = edit_;
       if (was_dropped && split_from_name_range(trial, name) &&
           set_uncited_value(trial, {"groups", name, key.text}, to_flow_yaml(value)) &&
-          reloaded(design_, trial).topology)
+          load_edited_design(design_, trial, ComputeHash::no).topology)
         edit_ = std::move(trial);
     }
   }
@@ -164,7 +189,7 @@ class ChangeGenerator::Editor {
 
   /// Changes nothing on failure.
   bool give_up(const std::string& key_path) {
-    const LoadResult before = reloaded(design_, edit_);
+    const LoadResult before = load_edited_design(design_, edit_);
     const std::size_t name_begin = key_path.find('.') + 1;
     WhatIf removal;
     for (const std::string& name : members_of(key_path.substr(name_begin)))
@@ -174,10 +199,16 @@ class ChangeGenerator::Editor {
     if (!before.topology || !after.topology ||
         after.topology->services.size() != before.topology->services.size())
       return false;
-    EditableYamlText trial = edit_;
+    EditableDocument trial = edit_;
     const std::vector<DesignChange> removed = diff_designs(*before.topology, *after.topology);
-    return !removed.empty() && remove_elements(trial, removed.front().element_names) &&
-           adopt(without_empty_domains(reloaded(design_, trial)));
+    if (removed.empty() || !remove_elements(trial, removed.front().element_names)) return false;
+    LoadResult reduced = remove_empty_domains(trial, load_edited_design(design_, trial));
+    if (!reduced.topology) {
+      invalid_ = std::move(reduced);
+      return false;
+    }
+    edit_ = std::move(trial);
+    return true;
   }
 
   /// The witness is of the type `witness` if the file has one, and otherwise like a member.
@@ -224,7 +255,7 @@ class ChangeGenerator::Editor {
 
   const ChangeGenerator& generator_;
   const LoadResult& design_;
-  EditableYamlText edit_;
+  EditableDocument edit_;
   std::optional<LoadResult> invalid_;
 };
 
@@ -237,25 +268,9 @@ LoadResult ChangeGenerator::apply(const LoadResult& design, const ChangeSteps& s
 }
 
 LoadResult without_empty_domains(LoadResult file) {
-  // The keys of an empty domain have no effect either, such as its `destroys_data`.
-  const auto may_be_about_empty_domain = [](const Diagnostic& error) {
-    return error.kind == DiagnosticKind::unused_entry ||
-           error.kind == DiagnosticKind::ineffective_key;
-  };
-  while (!file.topology && file.partial_topology &&
-         std::ranges::all_of(file.errors, may_be_about_empty_domain)) {
-    const Topology& topology = *file.partial_topology;
-    std::vector<std::string> empty;
-    for (const std::size_t d : unused_domains(topology))
-      empty.push_back(topology.components[d].name);
-    EditableYamlText edit(file.source.text());
-    if (std::ssize(empty) <
-            std::ranges::count(file.errors, DiagnosticKind::unused_entry, &Diagnostic::kind) ||
-        !remove_elements(edit, empty))
-      break;
-    file = reloaded(file, edit);
-  }
-  return file;
+  if (file.topology) return file;
+  EditableDocument edit(file.source.text());
+  return remove_empty_domains(edit, std::move(file));
 }
 
 ChangePrice price_difference(const Topology& from, const Topology& to) {

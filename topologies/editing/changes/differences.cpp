@@ -7,9 +7,9 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/design_diff.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/alternatives.hpp"
-#include "topologies/editing/text/element_entries.hpp"
 #include "topologies/language/names.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 

@@ -11,8 +11,8 @@
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/sizing.hpp"
-#include "topologies/editing/text/alternatives.hpp"
-#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/features/replication/storage.hpp"
 #include "topologies/language/names.hpp"
 

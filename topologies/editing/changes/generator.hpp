@@ -1,4 +1,4 @@
-// Generates the changes that a buyer can make to a design, and applies them to its text.
+// Generates the changes that a buyer can make to a design, and applies them.
 //
 // Start here. `nines plan`, `nines review` and the GUI's remedies take their changes from this
 // folder. differences.hpp words what a change did.
@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "topologies/editing/changes/tiers.hpp"
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
@@ -36,7 +36,7 @@ struct ChangeStep {
 };
 using ChangeSteps = std::vector<ChangeStep>;
 
-/// Limits how far a study may grow a group, because adding each member reparses the whole design.
+/// Limits how far a study may grow a group, because adding each member reloads the whole design.
 inline constexpr std::size_t kMaxAddedMembers = 32;
 
 /// What a change adds to the yearly capital and running costs.

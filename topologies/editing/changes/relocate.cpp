@@ -5,8 +5,8 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/tiers.hpp"
-#include "topologies/editing/text/element_entries.hpp"
-#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
+#include "topologies/editing/operations/topology_edits.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines {
@@ -39,7 +39,7 @@ class Relocation {
     }
   }
 
-  bool apply(EditableYamlText& edit) const {
+  bool apply(EditableDocument& edit) const {
     const TopologyComponent& component = topology_.components[moved_];
     const auto set = [&](const KeyPath& keys, const Suppliers& suppliers) {
       KeyPath path{"components", component.name};
@@ -129,7 +129,7 @@ class Relocation {
 
 }  // namespace
 
-bool relocate_component(EditableYamlText& edit, const std::string& name,
+bool relocate_component(EditableDocument& edit, const std::string& name,
                         const std::string& domain) {
   const Topology topology = parse_topology(edit);
   const TopologyComponent* const component = find_component(topology, name);

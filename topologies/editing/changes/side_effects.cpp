@@ -6,8 +6,8 @@
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/changes/tiers.hpp"
 #include "topologies/editing/design_diff.hpp"
-#include "topologies/editing/text/alternatives.hpp"
-#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/features/replication/pools.hpp"
 
 namespace nines {

@@ -10,9 +10,9 @@
 #include "models/compiled/pool_layout.hpp"
 #include "models/policies/raid_layout.hpp"
 #include "topologies/editing/changes/tiers.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/element_entries.hpp"
-#include "topologies/editing/text/long_form.hpp"
 #include "topologies/features/hosting/host_clusters.hpp"
 #include "topologies/features/replication/fill.hpp"
 #include "topologies/features/replication/pools.hpp"
@@ -118,11 +118,11 @@ void add_offered_models(const LoadResult& design, SizedEntry& parts,
     return;
   }
   for (const std::string& type : types) {
-    EditableYamlText edit = in_long_form(design.source.text());
+    EditableDocument edit(design.source.text());
     if (!edit.set({"components", locate_entry(edit.root(), parts.first_name)->key, "type"},
                   yaml_scalar(type, true)))
       continue;
-    const LoadResult trial = load_topology({}, edit.text(), design.data_files, ComputeHash::no);
+    const LoadResult trial = edit.load_tree(design.data_files);
     if (!trial.topology && !lacks_only_room(trial)) continue;
     const TopologyComponent& offered = *find_component(any_topology_of(trial), parts.first_name);
     const HardwareModel model = model_of(any_topology_of(trial), offered);

@@ -1,14 +1,13 @@
-// Reads the size of a cluster from a design, and writes another one into its text.
+// Reads the size of a cluster from a design, and gives the design another one.
 #include <algorithm>
-#include <set>
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/sizing.hpp"
 #include "topologies/editing/changes/tiers.hpp"
+#include "topologies/editing/operations/cited_values.hpp"
+#include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/element_entries.hpp"
 #include "topologies/editing/range_edits.hpp"
-#include "topologies/editing/text/cited_values.hpp"
-#include "topologies/editing/text/element_entries.hpp"
-#include "topologies/editing/text/long_form.hpp"
 
 namespace nines {
 namespace {
@@ -33,37 +32,7 @@ const TopologyGroup& group_in(const LoadResult& design, const SizedArray& array)
   return *std::ranges::find(any_topology_of(design).groups, array.group, &TopologyGroup::name);
 }
 
-/// Adds the places where `text` is a whole key or value.
-void find_spans_of(const YamlValue& node, const std::string& text,
-                   std::vector<std::size_t>& begins) {
-  if (node.kind == YamlValue::Kind::scalar && node.text == text) begins.push_back(node.span.begin);
-  for (const YamlValue& item : node.items) find_spans_of(item, text, begins);
-  for (const auto& [key, value] : node.entries) {
-    if (key.text == text) begins.push_back(key.span.begin);
-    find_spans_of(value, text, begins);
-  }
-}
-
-bool resize_entry(EditableYamlText& edit, const std::string& key, std::size_t count) {
-  const std::string resized = resized_range(key, count);
-  const std::vector<std::string> names = members_of(key);
-  for (std::size_t i = count; i < names.size(); ++i) {
-    if (edit.find({"layout", names[i]}) != nullptr && !edit.erase({"layout", names[i]}))
-      return false;
-  }
-  std::vector<std::size_t> begins;
-  find_spans_of(edit.root(), key, begins);
-  // An alias repeats the place of its anchor.
-  const std::set<std::size_t, std::greater<>> last_first(begins.begin(), begins.end());
-  std::string text = edit.text();
-  for (const std::size_t begin : last_first) {
-    if (const std::size_t at = text.find(key, begin); at != std::string::npos)
-      text.replace(at, key.size(), resized);
-  }
-  return edit.replace_text_range(0, edit.text().size(), text);
-}
-
-bool write_parts(EditableYamlText& edit, const LoadResult& design, const SizedEntry& parts,
+bool write_parts(EditableDocument& edit, const LoadResult& design, const SizedEntry& parts,
                  std::size_t model, std::size_t count) {
   const std::string key = key_of_parts(edit.root(), parts);
   if (model != model_in(design, parts)) {
@@ -73,7 +42,10 @@ bool write_parts(EditableYamlText& edit, const LoadResult& design, const SizedEn
                                      std::to_string(model == 0 ? parts.owned : 0)))
       return false;
   }
-  return count == count_in_design(design, parts) || resize_entry(edit, key, count);
+  if (count == count_in_design(design, parts)) return true;
+  const std::string resized = resized_range(key, count);
+  if (!resized.empty()) resize_range(edit.root_to_edit(), key, resized);
+  return !resized.empty();
 }
 
 /// Returns the keys of a scheme. An empty value means that the key must be absent.
@@ -88,7 +60,7 @@ KeyValues keys_of_scheme(const SizedArray& array, ArrayScheme scheme, std::size_
   return {{"level", level + "0"}, {"set_size", width}};
 }
 
-bool write_array(EditableYamlText& edit, const LoadResult& design, const SizedArray& array,
+bool write_array(EditableDocument& edit, const LoadResult& design, const SizedArray& array,
                  const ArraySize& size, std::size_t disks) {
   if (!write_parts(edit, design, array.disks, size.model, disks)) return false;
   const ArrayScheme scheme = array.schemes[size.scheme];
@@ -132,7 +104,7 @@ ClusterSize size_in(const LoadResult& design, const SizedCluster& cluster) {
 
 LoadResult with_sizes(const LoadResult& design, const std::vector<SizedCluster>& clusters,
                       const std::vector<ClusterSize>& sizes, ComputeHash hashing) {
-  EditableYamlText edit = in_long_form(design.source.text());
+  EditableDocument edit(design.source.text());
   for (std::size_t c = 0; c < clusters.size(); ++c) {
     const SizedCluster& cluster = clusters[c];
     const ClusterSize& size = sizes[c];
@@ -144,7 +116,7 @@ LoadResult with_sizes(const LoadResult& design, const std::vector<SizedCluster>&
     }
     if (!is_written) return {design.source};
   }
-  return load_topology(design.source.path(), edit.text(), design.data_files, hashing);
+  return load_edited_design(design, edit, hashing);
 }
 
 }  // namespace nines

@@ -1,13 +1,11 @@
 #include "topologies/editing/text/line_wrapping.hpp"
 
-#include <algorithm>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "engine/base/lists.hpp"
+#include "topologies/editing/tree_edits.hpp"
 #include "topologies/language/regex.hpp"
 
 namespace nines {
@@ -68,54 +66,51 @@ class BlockFormatter {
   const SourceText& source_;
 };
 
-struct WrappedValue {
-  SourceSpan span;  ///< from the key's end to the value's end
-  std::string text;
-};
-
 /// Returns true if reformatting `text` would lose a comment, an anchor or an alias.
 bool has_comment_anchor_or_alias(std::string_view text) {
   static const std::regex kPattern = make_regex(R"([\s,\[{][#&*])");
   return std::regex_search(text.begin(), text.end(), kPattern);
 }
 
+/// Returns true for a map, or a list of maps, that its author has broken into lines. Rewriting it
+/// would change lines that no edit has touched.
+bool has_manual_line_breaks(const SourceText& source, const YamlValue& value) {
+  const std::string_view text = source.text_at(value.span);
+  return text.contains('\n') && text.contains('{');
+}
+
 /// Visits the block map `map`, whose earlier version is `old_map` (null if it is new).
-void collect_wrapped_values(const EditableYamlText& edit, const YamlValue& map,
-                            const EditableYamlText& before, const YamlValue* old_map,
-                            std::vector<WrappedValue>& wrapped) {
+void collect_wrapped_values(const SourceText& after, const YamlValue& map, const SourceText& before,
+                            const YamlValue* old_map, TextReplacements& wrapped) {
   for (const auto& [key, value] : map.entries) {
     const bool is_alias = value.span.begin < key.span.end;
     if (is_alias) continue;
     const YamlValue* const old_value = old_map == nullptr ? nullptr : old_map->find(key.text);
-    if (!edit.is_flow_style(value)) {
-      collect_wrapped_values(edit, value, before, old_value, wrapped);
+    if (!is_flow_style(after.text(), value)) {
+      collect_wrapped_values(after, value, before, old_value, wrapped);
       continue;
     }
     const SourceSpan span{key.span.end, value.span.end};
-    if (!has_long_line(edit.source(), span)) continue;
-    const bool was_long =
-        old_value != nullptr ? has_long_line(before.source(), old_value->span)
-                             : before.text().find(edit.source().text_at(span)) != std::string::npos;
-    if (was_long || has_comment_anchor_or_alias(edit.source().text_at(span))) continue;
-    const std::size_t indent = edit.source().position(key.span.begin).column - 1;
-    const std::size_t column = edit.source().position(key.span.end).column;
-    wrapped.push_back({span, ":" + BlockFormatter(edit.source()).after_key(value, indent, column)});
+    if (!has_long_line(after, span) || has_manual_line_breaks(after, value)) continue;
+    const bool was_long = old_value != nullptr ? has_long_line(before, old_value->span)
+                                               : before.text().contains(after.text_at(span));
+    if (was_long || has_comment_anchor_or_alias(after.text_at(span))) continue;
+    const std::size_t indent = after.position(key.span.begin).column - 1;
+    const std::size_t column = after.position(key.span.end).column;
+    wrapped.push_back(
+        {span.begin, span.end, ":" + BlockFormatter(after).after_key(value, indent, column)});
   }
 }
 
 }  // namespace
 
-void wrap_new_long_lines(EditableYamlText& edit, const EditableYamlText& before) {
-  if (edit.is_flow_style(edit.root())) return;
-  std::vector<WrappedValue> wrapped;
-  collect_wrapped_values(edit, edit.root(), before, &before.root(), wrapped);
-  if (wrapped.empty()) return;
-  std::ranges::sort(wrapped, std::greater{}, [](const WrappedValue& w) { return w.span.begin; });
-  std::string text = edit.text();
-  for (const WrappedValue& w : wrapped)
-    text.replace(w.span.begin, w.span.end - w.span.begin, w.text);
-  EditableYamlText result(std::move(text));
-  if (to_flow_yaml(result.root()) == to_flow_yaml(edit.root())) edit = std::move(result);
+std::string with_new_long_lines_wrapped(const YamlText& after, const YamlText& before) {
+  if (is_flow_style(after.text(), after.root())) return after.text();
+  TextReplacements wrapped;
+  collect_wrapped_values(after.source(), after.root(), before.source(), &before.root(), wrapped);
+  if (wrapped.empty()) return after.text();
+  const YamlText result(with_replacements(after.text(), std::move(wrapped)));
+  return are_equal_trees(result.root(), after.root()) ? result.text() : after.text();
 }
 
 }  // namespace nines

@@ -3,14 +3,14 @@
 
 #include <cstddef>
 
-#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/text/yaml_text.hpp"
 
 namespace nines {
 
 inline constexpr std::size_t kMaxGeneratedLineLength = 100;
 
-/// Rewrites as blocks the {…} and […] values whose lines have become too long since `before`.
-/// Values that were already too long, or that have comments, anchors or aliases, stay as they are.
-void wrap_new_long_lines(EditableYamlText& edit, const EditableYamlText& before);
+/// Returns `after`, with the {…} and […] values whose lines have become too long since `before` as
+/// blocks. Values that were already too long, or that have comments, anchors or aliases, stay.
+std::string with_new_long_lines_wrapped(const YamlText& after, const YamlText& before);
 
 }  // namespace nines

@@ -207,6 +207,26 @@ class Outputs(CommandTest):
         for options in (["-o", "x", "--report", "./x"], ["--json", "-o", "-"]):
             self.assertEqual(self.command("plan", "shop.yaml", *options).returncode, 2)
 
+    def test_the_chosen_design_keeps_the_short_forms_and_line_endings_of_its_file(self):
+        text = """nines: 1
+components:
+  web-1: {mttf: 1y, mttr: 4h, cost: {run: 1000 USD/y}}  # leased
+  db: {availability: 99.9999 %, cost: {run: 9000 USD/y}}
+groups:
+  web: {policy: active_active, members: web-*, detection: perfect}
+services:
+  shop: {through: [web, db]}
+objectives: {availability: 99.99 %}
+"""
+        (self.folder / "shop.yaml").write_text(text, newline="\r\n")
+        self.nines("plan", "shop.yaml", "-o", "chosen.yaml")
+        lines = (self.folder / "chosen.yaml").read_bytes().decode().split("\r\n")
+        self.assertNotIn("\n", "".join(lines))
+        added = "  web-2: {mttf: 1y, mttr: 4h, cost: {run: 1000 USD/y}}\n"
+        stamp = lines.pop(-2)
+        self.assertTrue(stamp.startswith("# nines replaces"))
+        self.assertEqual("\n".join(lines), text.replace("groups:", added + "groups:"))
+
     def test_many_like_weak_points_are_advised_together(self):
         names = [f"t{i}" for i in range(25)]
         (self.folder / "shop.yaml").write_text(yaml.safe_dump({
