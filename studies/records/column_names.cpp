@@ -25,22 +25,24 @@ constexpr auto kRoleNames = std::to_array<RoleNames>({
      "nutzungsdauer 연령 나이 수명 사용일수 사용연수 사용시간 사용기간 가동시간 가동일수 운영시간 "
      "운전시간 생존시간 "},
     {ColumnRole::repair_time,
-     " repair repairs repairduration ttr mttr restore resolve recover recovery resolutiontime "
+     " repair repairs repairduration ttr mttr restore resolve recover recovery resolution "
      "downtime outage outageduration incidentduration reparatur instandsetzung wiederherstellung "
      "ausfallzeit ausfalldauer stillstand stoerdauer stoerungsdauer 수리 복구 다운타임 장애시간 "
      "중단시간 "},
-    {ColumnRole::duration, " duration elapsed dauer 기간 지속시간 "},
+    {ColumnRole::duration, " duration elapsed dauer 기간 지속시간 소요시간 "},
     {ColumnRole::entry_age,
      " entry ageatentry entryage startage initialage ageatstart hoursatstart truncation tstart "
      "eintritt eintrittsalter 진입연령 시작연령 "},
     {ColumnRole::status,
      " status state event censored censoring cens censor uncensored observed running alive active "
-     "working inservice inuse zustand ereignis zensiert laeuft inbetrieb 상태 중도절단 가동여부 "
+     "working inservice inuse health "
+     "zustand ereignis zensiert laeuft inbetrieb 상태 중도절단 가동여부 "
      "작동여부 "},
     {ColumnRole::cause, " outcome result reason cause condition ergebnis grund 결과 사유 원인 "},
     {ColumnRole::closed_flag, " ongoing unresolved offen 진행중 "},
     {ColumnRole::count,
-     " count qty quantity freq frequency units numberofunits anzahl stueckzahl menge 수량 개수 "
+     " count qty quantity freq frequency units numberofunits numberofdrives numberofdisks "
+     "numberofservers numberofhosts numberofdevices anzahl stueck stueckzahl menge 수량 개수 "
      "대수 "},
     {ColumnRole::start,
      " start started begin began from since created opened open detected occurred reported beginn "
@@ -54,25 +56,21 @@ constexpr auto kRoleNames = std::to_array<RoleNames>({
      " observedsince observedfrom observationstart monitoredsince beobachtungsbeginn "
      "beobachtetseit 관측시작 관찰시작 "},
     {ColumnRole::failed,
-     " failed failure failures fail died death dead broken crashed defective defects down "
-     "downsince "
-     "eventtime eventdate outagestart ausfall ausgefallen defekt ausfallbeginn stoerungsbeginn "
-     "고장 고장발생 장애발생 "
-     "장애시작 "},
+     " failed failure failures fail died death dead broken crashed defective defects down rma "
+     "downsince eventtime eventdate outagestart ausfall ausgefallen defekt ausfallbeginn "
+     "stoerungsbeginn 고장 고장발생 장애발생 장애시작 "},
     {ColumnRole::removed,
-     " removed removal retired decommissioned replaced ausbau ausgebaut ausgetauscht 철거 폐기 "
-     "교체 "
-     "제거 "},
+     " removed removal retired decommissioned replaced ausbau ausgebaut ausgetauscht "
+     "getauscht 철거 폐기 교체 제거 "},
     {ColumnRole::restored,
      " repaired restored resolved recovered fixed up backup outageend repariert behoben "
-     "ausfallende "
-     "stoerungsende 해결 복구완료 수리완료 장애종료 "},
+     "ausfallende stoerungsende 해결 복구완료 수리완료 조치완료 장애종료 "},
 });
 
 /// German and Korean attach these to the word that they qualify: "Einbaudatum", "설치일자".
 constexpr std::array kCompoundEndings{"sdatum", "datum", "szeitpunkt", "zeitpunkt", "szeit", "zeit",
                                       "sdauer", "dauer", "stunden",    "일자",      "일시",  "날짜",
-                                      "시각",   "시간",  "여부",       "일"};
+                                      "시각",   "시간",  "여부",       "유무",      "일"};
 
 ColumnRole role_of_phrase(std::string_view phrase) {
   const std::string word = " " + std::string(phrase) + " ";

@@ -51,8 +51,8 @@ constexpr auto kDateFormats = std::to_array<DateFormat>({{"%Y-%m-%d"},
                                                          {"%b %d %Y"},
                                                          {"%a, %d %b %Y"},
                                                          {"%a, %b %d, %Y"}});
-constexpr std::array kTimeFormats{"%T",          "%R",       "%I:%M:%S %p", "%I:%M %p",
-                                  "%p %I:%M:%S", "%p %I:%M", "%Hh%M"};
+constexpr std::array kTimeFormats{"%T",       "%R",    "%I:%M:%S %p", "%I:%M %p",    "%p %I:%M:%S",
+                                  "%p %I:%M", "%Hh%M", "%H시 %M분",   "%p %I시 %M분"};
 
 constexpr std::string_view kCharsBeforeTime = " t,.:@";
 // ISO 8601's basic format: 20240301T140500.
@@ -98,6 +98,16 @@ std::string with_standard_date_words(std::string_view text) {
   return folded;
 }
 
+/// Removes a weekday in German or Korean: "mo., 15.01.2024" or "2024-01-15(월)".
+std::string without_weekday(std::string text) {
+  for (const std::string_view day : {"mo", "di", "mi", "do", "fr", "sa", "so"}) {
+    if (text.starts_with(day) && text.find_first_of("., ") == day.size())
+      text.erase(0, text.find_first_not_of("., ", day.size()));
+  }
+  if (text.ends_with(')')) text.erase(std::min(text.rfind('('), text.size()));
+  return text;
+}
+
 std::string_view without_leading(std::string_view chars, std::string_view text) {
   return text.substr(std::min(text.find_first_not_of(chars), text.size()));
 }
@@ -120,7 +130,8 @@ std::optional<double> parse_utc_offset_s(std::string_view zone) {
   if (zone.starts_with("utc") || zone.starts_with("gmt")) zone.remove_prefix(3);
   if (!zone.starts_with('+') && !zone.starts_with('-')) return std::nullopt;
   // The library reads an offset only together with a time.
-  const std::string midnight = fmt::format("0{}", zone.substr(0, zone.find(' ')));
+  std::string midnight = fmt::format("0{}", zone.substr(0, zone.find(' ')));
+  if (midnight.size() == 3) midnight.insert(2, "0");  // and only with two digits
   for (const char* format : {"%H%Ez", "%H%z"}) {
     std::chrono::hours hour{};
     std::chrono::minutes offset{};
@@ -147,11 +158,13 @@ std::size_t count_leading_digits(std::string_view text) {
   return text.size() - without_leading("0123456789", text).size();
 }
 
-/// Returns the position of the hour in "14:05" or "14h05"; the size of `text` if it has neither.
+/// Returns the position of the hour in "14:05", "14h05" or "14시"; without one, the size of `text`.
 std::size_t find_hour(std::string_view text) {
   std::size_t digits = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    if ((text[i] == ':' || text[i] == 'h') && (digits == 1 || digits == 2)) return i - digits;
+    if ((digits == 1 || digits == 2) &&
+        (text[i] == ':' || text[i] == 'h' || text.substr(i).starts_with("시")))
+      return i - digits;
     digits = text[i] >= '0' && text[i] <= '9' ? digits + 1 : 0;
   }
   return text.size();
@@ -181,7 +194,7 @@ std::optional<Timestamp> timestamp_of_number(double number) {
 
 std::optional<DateParser::Day> DateParser::scan_day(std::string_view text, DateOrder order) {
   using namespace std::chrono_literals;
-  const std::string standard = with_standard_date_words(text);
+  const std::string standard = without_weekday(with_standard_date_words(text));
   const auto scan = [&](const char* pattern) -> std::optional<Day> {
     std::chrono::year_month_day date{};
     const auto rest = scan_chrono(standard, pattern, date);

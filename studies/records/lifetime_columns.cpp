@@ -89,7 +89,9 @@ class LifetimeColumnFinder {
     const OutageColumns outages = find_outage_columns(table_);
     found_.failed = outages.start;
     found_.restored = outages.end;
-    const bool are_dates_exact = found_.has_repair_dates() && outages.end->has_time_of_day;
+    // Times of day alone cannot show an outage of over a day.
+    const bool are_dates_exact =
+        found_.has_repair_dates() && outages.end->has_time_of_day && outages.end->day == nullptr;
     if (outages.duration != nullptr && (outages.duration->unit_s || !are_dates_exact))
       found_.repair_time = outages.duration;
   }
@@ -153,7 +155,9 @@ class LifetimeColumnFinder {
         numeric.empty()
             ? "the table needs a column such as age_days, or dates in columns such as installed "
               "and removed; for outages, add --start-column and --end-column"
-            : "add " + join(first_n(numeric, kMaxSuggestions), " or ", time_option_for));
+            : fmt::format(
+                  "add {} for lifetimes; for the lengths of outages, --repair instead of --time",
+                  join(first_n(numeric, kMaxSuggestions), " or ", time_option_for)));
   }
 
   void find_entry() {
@@ -203,6 +207,8 @@ class LifetimeColumnFinder {
     } else if (!options_.failed_status_words.empty()) {
       table_.diagnostics.add_error(table_.columns().front().span, "--failed needs a status column",
                                    "name it with --status");
+    } else {
+      warn_if_all_count_as_failures();
     }
   }
 
@@ -212,10 +218,12 @@ class LifetimeColumnFinder {
     // End dates tell the failures, unless a whole column contradicts them.
     const bool has_end_dates = found_.failed != nullptr || found_.removed != nullptr;
     std::set<StatusCellMeaning> meanings;
+    std::set<std::string> letters;
     for (const std::size_t row : table_.rows) {
       const std::string_view text = table_.cell(row, column).text;
       const StatusCellMeaning meaning = classify_status_cell(text);
-      // "F" and "S" may as well be racks or sizes.
+      if (text.size() == 1 && meaning != missing) letters.insert(fold_text(text));
+      // An "F" or an "S" alone may as well be a rack or a size.
       const bool is_letter = text.size() == 1 && meaning != yes && meaning != no;
       meanings.insert(is_letter && meaning != missing ? unknown : meaning);
       if (has_end_dates && meanings.contains(unknown)) return false;
@@ -223,8 +231,34 @@ class LifetimeColumnFinder {
     const bool has_word =
         meanings.contains(running) || meanings.contains(StatusCellMeaning::failed);
     if (has_end_dates) return has_word;
-    return has_word ||
+    const std::set<std::string> pairs{"fs", "ft", "ox"};  // as in failed and suspended
+    return has_word || pairs.contains(join(letters, "")) ||
            (meanings.contains(yes) && meanings.contains(no) && !meanings.contains(unknown));
+  }
+
+  /// Such a column may mark the failures in words that nines does not know, or by its empty cells.
+  bool divides_units_in_two(const RecordColumn& column) const {
+    std::set<std::string_view> kinds;
+    for (auto row = table_.rows.begin(); row != table_.rows.end() && kinds.size() <= 2; ++row) {
+      const std::string_view text = table_.cell(*row, column).text;
+      kinds.insert(column.kind == CellKind::dates && !text.empty() ? "date" : text);
+    }
+    return kinds.size() == 2 && table_.rows.size() > 2;
+  }
+
+  void warn_if_all_count_as_failures() {
+    if (found_.failed != nullptr || found_.removed != nullptr) return;
+    for (const RecordColumn* column : table_.columns_other_than(found_.used())) {
+      if (!divides_units_in_two(*column)) continue;
+      return table_.diagnostics.add_warning(
+          column->span,
+          fmt::format("every unit counts as failed, but column '{}' may show which ones did",
+                      column->name),
+          column->kind == CellKind::dates
+              ? "rename it to 'failed' if it does; otherwise add --status none"
+              : fmt::format("add --status {} to use it, or --status none",
+                            shell_quote(column->name)));
+    }
   }
 
   /// Beside lifetimes, a "status" is that of the unit, so only a flag such as "repaired" counts.

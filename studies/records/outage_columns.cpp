@@ -1,5 +1,8 @@
 #include "studies/records/outage_columns.hpp"
 
+#include <algorithm>
+#include <functional>
+
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
@@ -25,6 +28,9 @@ const RecordColumn* only_bound(RecordTable& table, const RecordColumns& candidat
 const RecordColumn* find_outage_duration(RecordTable& table, const RecordColumn* end) {
   RecordColumns candidates = table.columns_with({ColumnRole::repair_time});
   if (candidates.empty()) candidates = table.columns_with({ColumnRole::duration});
+  const auto has_unit = [](const RecordColumn* column) { return column->unit_s.has_value(); };
+  if (std::ranges::count_if(candidates, has_unit) == 1)
+    std::erase_if(candidates, std::not_fn(has_unit));
   if (candidates.size() > 1 && (end == nullptr || !end->has_time_of_day)) {
     table.diagnostics.add_error(candidates[1]->span,
                                 fmt::format("cannot tell whether {} holds the length of an outage",

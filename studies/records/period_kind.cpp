@@ -77,6 +77,7 @@ bool lists_outages(RecordTable& table) {
   using enum ColumnRole;
   const LifetimeTableOptions& options = table.options;
   if (!options.date_range_meaning.empty()) return options.date_range_meaning == "outages";
+  if (!options.start_column.empty() || !options.end_column.empty()) return true;
   if (!table.columns_with({lifetime, installed, removed, entry_age, observed_since}).empty())
     return false;
   if (!table.columns_with({restored}).empty() ||
@@ -94,7 +95,9 @@ bool lists_outages(RecordTable& table) {
     return are_short(table, lengths_between_s(table, *starts[0], *ends[0]), starts[0]->span,
                      fmt::format("the periods from '{}' to '{}'", starts[0]->name, ends[0]->name));
   }
-  const RecordColumns durations = table.columns_with({duration});
+  RecordColumns durations = table.columns_with({duration});
+  // Some exports give each length twice: in words, and as a number with a unit.
+  if (durations.size() > 1) std::erase_if(durations, [](const auto* c) { return !c->unit_s; });
   if (durations.size() != 1 || has_repairs ||
       !std::ranges::contains(table.columns(), CellKind::dates, &RecordColumn::kind))
     return false;

@@ -20,11 +20,12 @@ constexpr auto kStatusWords = std::to_array<std::pair<StatusCellMeaning, std::st
     {StatusCellMeaning::yes, "|1|true|t|yes|y|x|wahr|ja|j|예|o|"},
     {StatusCellMeaning::no, "|0|false|no|n|falsch|nein|아니오|아니요|없음|"},
     {StatusCellMeaning::failed,
-     "|f|failed|failure|fail|dead|died|event|broken|defective|faulty|crashed|down|uncensored|"
+     "|f|failed|failure|fail|dead|died|event|bad|broken|defective|faulty|crashed|down|uncensored|"
      "ausgefallen|ausfall|defekt|kaputt|고장|장애|불량|"},
     {StatusCellMeaning::running,
      "|s|running|censored|suspended|alive|active|up|ok|healthy|in service|in use|operational|"
-     "working|online|survived|still running|laeuft|in betrieb|aktiv|intakt|zensiert|가동|가동중|"
+     "working|good|online|survived|still running|laeuft|laeuft noch|"
+     "in betrieb|aktiv|intakt|zensiert|가동|가동중|"
      "가동 중|정상|운영중|운영 중|사용중|사용 중|중도절단|"},
 });
 
@@ -206,8 +207,11 @@ const RecordColumn* find_incident_state(const RecordTable& table, const RecordCo
       return is_incident_closed(table, row, column).has_value();
     };
     // An "event" may be a description, but a "status" in unknown words deserves a warning.
-    if (has_any_word(column->words, {"status", "state"}) || std::ranges::any_of(table.rows, tells))
-      return column;
+    if (has_any_word(column->words, {"status", "state"})) return column;
+    // A monitor calls each of its events "down", however it ended.
+    const bool is_label = column->role == ColumnRole::status &&
+                          distinct_cells(table, *column, table.rows).size() == 1;
+    if (!is_label && std::ranges::any_of(table.rows, tells)) return column;
   }
   return nullptr;
 }

@@ -123,6 +123,12 @@ class LifetimeReader {
   }
 
   void read_row(std::size_t row) {
+    if (const RecordColumn* const state = columns_.incident_state;
+        state != nullptr && !columns_.has_lifetimes() &&
+        marks_void_ticket(*state, cell(row, state).text)) {
+      return diagnostics_.add_row_warning(cell(row, state).span,
+                                          "skipped cancelled and duplicate tickets");
+    }
     LifetimeGroup& group = group_of(row);
     std::optional<Lifetime> lifetime = columns_.has_lifetimes() ? read_lifetime(row) : std::nullopt;
     if (lifetime && read_entry_age(row, *lifetime))

@@ -350,10 +350,12 @@ bool is_totals_row_label(std::string_view text) {
   }
   const std::vector<std::string> words = split_folded_words(text);
   if (words.empty()) return false;
-  constexpr std::array kTotalWords{"total",      "totals", "subtotal",    "sum",  "sums",
-                                   "summe",      "gesamt", "gesamtsumme", "합계", "zwischensumme",
-                                   "insgesamt",  "총계",   "소계",        "총합", "계",
-                                   "grandtotal", "합",     "teilsumme",   "누계"};
+  constexpr std::array kTotalWords{
+      "total",         "totals", "subtotal",    "sum",  "sums",
+      "summe",         "gesamt", "gesamtsumme", "합계", "zwischensumme",
+      "insgesamt",     "총계",   "소계",        "총합", "계",
+      "grandtotal",    "합",     "teilsumme",   "누계", "총합계",
+      "gesamtergebnis"};
   const auto is_total = [&](const std::string& word) {
     return std::find(kTotalWords.begin(), kTotalWords.end(), word) != kTotalWords.end();
   };

@@ -170,7 +170,6 @@ bool asks_for_history_fit(const HistoryOptions& options) {
   const history::Observation& given = options.observation;
   return options.files.size() > 1 || given.component_count > 0 || !options.filters.empty() ||
          !(given.since + given.name_pattern + options.records.component_column +
-           options.records.table.start_column + options.records.table.end_column +
            options.failure_mode_path + options.outages_path)
               .empty();
 }

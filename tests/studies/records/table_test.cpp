@@ -60,6 +60,40 @@ bool has_text(const std::string& text, const std::string& substring) {
   return text.find(substring) != std::string::npos;
 }
 
+TEST(LifetimeTable, NeverCountsRunningUnitsAsFailedWithoutSayingSo) {
+  for (const char* text : {"days,health\n10,Bad\n20,Good\n", "사용일수,고장유무\n10,O\n20,X\n",
+                           "Tage;Getauscht am\n10;23.07.2021\n20;\n"})
+    EXPECT_EQ(format_lifetimes_in_days(text), "10! 20") << text;
+  EXPECT_TRUE(has_text(diagnostics_for("days,F/S\n10,F\n20,S\n"), "add --status F/S to use it"));
+  EXPECT_TRUE(has_text(diagnostics_for("days,light\n10,red\n20,green\n30,green\n"),
+                       "every unit counts as failed, but column 'light' may show"));
+}
+
+TEST(LifetimeTable, CountsUnitsAndLeavesOutTotals) {
+  for (const char* text : {"Platte;Alter (Tage);Stück\na;10;1\nb;20;2\nGesamtergebnis;30;3\n",
+                           "disk,days,Number of drives\na,10,1\nb,20,2\n총 합계,30,3\n"})
+    EXPECT_EQ(format_lifetimes_in_days(text), "10! 20! 20!") << text;
+}
+
+TEST(LifetimeTable, ReadsOutagesFromTheNamedColumnsWithoutCancelledTickets) {
+  EXPECT_EQ(format_lifetimes_in_days("status,a,b\nclosed,2024-01-15 09:30,2024-01-15 10:15\n"
+                                     "cancelled,2024-02-01 10:00,2024-02-05 10:00\n",
+                                     {.start_column = "a", .end_column = "b"}),
+            "| 45");
+}
+
+TEST(LifetimeTable, TakesTheDownEventsOfAMonitorAsFinished) {
+  EXPECT_EQ(format_lifetimes_in_days("Event,Date,Duration,Duration (in mins.)\n"
+                                     "Down,2024-01-15,45 mins,45\nDown,2024-03-02,2 hrs,120\n"),
+            "| 45 120");
+}
+
+TEST(LifetimeTable, PrefersADurationToTimesOfDay) {
+  EXPECT_EQ(format_lifetimes_in_days("date,start,end,duration\n2024-01-15,09:30,10:15,45min\n"
+                                     "2024-12-03,10:00,12:00,26h\n"),
+            "| 45 1560");
+}
+
 TEST(LifetimeTable, ReadsTheAgeAtWhichObservationBegan) {
   for (const char* text :
        {"age_days,failed,entry\n10,1,4\n20,0,0\n30,1,12\n",
@@ -374,13 +408,17 @@ TEST(Dates, AreReadAsSpreadsheetsAndProgramsWriteThem) {
                            "15/Mar/2024:14:05:00 +0000",
                            "15.03.2024 14h05",
                            "2024-03-14 24:00 -14:05",
+                           "2024-03-15 15:05 GMT+1",
+                           "Fr., 15.03.2024, 14:05",
+                           "2024-03-15(금) 14:05",
+                           "2024년 03월 15일 14시 05분",
+                           "2024-03-15 오후 2시 5분",
                            "45366.586806",
                            "1710511500000"}) {
     EXPECT_EQ(parse_date_in_any_order(text).value_or(Timestamp{}).unix_s, kExpected_s) << text;
   }
-  for (const char* text :
-       {"2023-02-29", "2024-13-01", "2024-03-15 25:00", "2024-03-15 14:05 Mars", "2024-03-15 14",
-        "Mar 15th, 2024", "2024-03-15 오후 3시 20분", "1.2.345", "14:05", "123456", ""}) {
+  for (const char* text : {"2023-02-29", "2024-13-01", "2024-03-15 25:00", "2024-03-15 14:05 Mars",
+                           "2024-03-15 14", "Mar 15th, 2024", "1.2.345", "14:05", "123456", ""}) {
     EXPECT_FALSE(parse_date_in_any_order(text)) << text;
   }
 }

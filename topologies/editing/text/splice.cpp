@@ -224,6 +224,7 @@ class Splicer {
     CHECK(first <= last, "the children {} to {} are out of order", first, last);
     if (first == last && added.empty()) return;
     const std::vector<WrittenChild>& children = parent.children;
+    if (parent.is_flow && exchange_flow_lines(parent, first, last, added)) return;
     const std::string new_line = (parent.is_root ? "\n\n" : "\n") + std::string(parent.indent, ' ');
     const std::string separator = parent.is_flow ? ", " : new_line;
     const std::string text = join(added, separator);
@@ -249,6 +250,41 @@ class Splicer {
     }
     for (const WrittenChild& child : std::span(children).subspan(first, last - first))
       erase_lines(parent, child);
+  }
+
+  /// Returns the position of the comma after a child of a flow collection, or else of its end.
+  std::size_t comma_after(const WrittenChild& child) const {
+    const std::size_t next = text_.find_first_not_of(" \t", child.end);
+    return text_[next] == ',' ? next : child.end;
+  }
+
+  bool has_own_lines(const WrittenChild& child) const {
+    const std::size_t comma = comma_after(child);
+    return starts_line(text_, child.begin) &&
+           next_token(text_, comma + (text_[comma] == ',' ? 1 : 0)) >=
+               end_of_line(text_, child.end);
+  }
+
+  /// In a flow collection with a child on each line, a comment belongs to the child before it, so
+  /// whole lines come and go. Returns false for other layouts.
+  bool exchange_flow_lines(const WrittenCollection& parent, std::size_t first, std::size_t last,
+                           const std::vector<std::string>& added) {
+    const std::vector<WrittenChild>& children = parent.children;
+    const bool needs_previous = !added.empty() || last == children.size();
+    if ((first == 0 && needs_previous) ||
+        !std::ranges::all_of(children, [&](const auto& child) { return has_own_lines(child); }))
+      return false;
+    if (!added.empty()) {
+      const WrittenChild& previous = children[first - 1];
+      if (text_[comma_after(previous)] != ',')
+        replacements_.push_back({previous.end, previous.end, ","});
+      const std::string new_line = "\n" + std::string(parent.indent, ' ');
+      const std::size_t end = end_of_line(text_, previous.end);
+      replacements_.push_back({end, end, new_line + join(added, "," + new_line) + ","});
+    }
+    for (const WrittenChild& child : std::span(children).subspan(first, last - first))
+      erase_lines(parent, child);
+    return true;
   }
 
   /// New entries go above the comments of the next entry, but below the header of the file.

@@ -180,6 +180,21 @@ TEST(Splice, RandomEditsOfTheLibraryKeepTheOtherLines) {
   }
 }
 
+TEST(Splice, AnItemOfAFlowListKeepsTheCommentOnItsLine) {
+  const EditableDocument original("of: [\n  a,  # Seoul\n  b,  # Busan\n  c   # old\n]\n");
+  const auto without = [&](const char* item) {
+    EditableDocument edit = original;
+    edit.remove_list_item({"of"}, item);
+    return edit.text();
+  };
+  EXPECT_EQ(without("c"), "of: [\n  a,  # Seoul\n  b,  # Busan\n]\n");
+  EXPECT_EQ(without("b"), "of: [\n  a,  # Seoul\n  c   # old\n]\n");
+  EXPECT_EQ(without("a"), "of: [\n  b,  # Busan\n  c   # old\n]\n");
+  EditableDocument longer = original;
+  longer.append({"of"}, "d");
+  EXPECT_EQ(longer.text(), "of: [\n  a,  # Seoul\n  b,  # Busan\n  c,   # old\n  d,\n]\n");
+}
+
 TEST(Splice, AVariantKeepsTheCommentsTypesAndRangesOfItsFile) {
   const LoadResult design = load_topology("pair.yaml", R"(nines: 1
 types:  # from the data sheet
