@@ -19,9 +19,10 @@ components:
   dns: {type: server}
 groups:
   web: {policy: active_active, members: web-*, min_healthy: 2}
+  names: {policy: active_active, members: dns}
 services:
   shop: {through: [web]}
-  lookup: {through: dns}
+  lookup: {through: names}
 objectives: {availability: 99.9 %}
 )";
 
@@ -55,9 +56,9 @@ TEST(DesignDiff, EntriesWithTheSameChangeAreListedTogether) {
 }
 
 TEST(DesignDiff, RequestPathsAndObjectivesCount) {
-  EXPECT_EQ(diff_after({{"shop.through=[dns, web]"}, {}}), "shop through: web > [dns, web]");
+  EXPECT_EQ(diff_after({{"shop.through=[names, web]"}, {}}), "shop through: web > [names, web]");
   EXPECT_EQ(diff_after({{"objectives.rto=5min"}, {}}), "objectives rto:  > 5min");
-  EXPECT_EQ(diff_after({{"lookup.through=[dns]"}, {}}), "");
+  EXPECT_EQ(diff_after({{"lookup.through=[names]"}, {}}), "");
 }
 
 }  // namespace

@@ -170,7 +170,7 @@ TEST(CloneElement, GivesTheCloneTheGroupRackAndLinksOfTheOriginal) {
 TEST(Alternatives, DifferFromTheOriginalOnlyByTheRequestedChange) {
   const LoadResult shop = load_yaml(kShopYaml);
   EXPECT_EQ(describe_diff(shop, design_without_element(shop, "web-3")),
-            "web-3-; web min_healthy 3>2");
+            "web-3-; web min_healthy 3>2; web weights [1, 2, 3]>[1, 2]");
   EXPECT_EQ(describe_diff(shop, with_doubled_workload(shop)),
             "shop workload.reads 90/s>180/s; shop workload.writes 10/s>20/s");
   const LoadResult with_vm = with_failure_modes_from_catalogue(shop, {"db-1"}, "virtual-machine");
