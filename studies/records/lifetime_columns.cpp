@@ -155,9 +155,9 @@ class LifetimeColumnFinder {
         numeric.empty()
             ? "the table needs a column such as age_days, or dates in columns such as installed "
               "and removed; for outages, add --start-column and --end-column"
-            : fmt::format(
-                  "add {} for lifetimes; for the lengths of outages, --repair instead of --time",
-                  join(first_n(numeric, kMaxSuggestions), " or ", time_option_for)));
+            : fmt::format("add {} for lifetimes, or --repair {} --unit min for outages",
+                          join(first_n(numeric, kMaxSuggestions), " or ", time_option_for),
+                          shell_quote(numeric.back()->name)));
   }
 
   void find_entry() {

@@ -561,7 +561,7 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
       {"host,age_days,repair\na,100,4\nb,110,6\n", {"mean=5h", "mean=5min"}},
       {"host,life,repair_h\na,100,4\nb,110,6\n", {"4.38d", "105d"}},
       {"2400\n2500\n", {"102d"}},
-      {"disk,age_ticks\na,2400\nb,2500\n", {"2450d"}},
+      {"disk,age_ticks\na,2400\nb,2500\n", {"2450d", "time to repair"}},
       {"host,age_days,status\na,10,failed\nb,20,failed\nc,30,scrapped\nd,40,scrapped\n",
        {"4 observed times\n", "2 failed, 2 censored", "2 failed, 2 censored"}},
       {"host,age_days,status\na,10,1\nb,20,1\nc,30,2\nd,40,2\n",
