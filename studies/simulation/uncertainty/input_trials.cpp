@@ -107,9 +107,10 @@ void InputTrials::simulate(Trial& trial, std::size_t batch_count,
   trial.batch_count = batch_count;
   trial.rare_event_cpu_s = rare_event_cpu_s(trial.batches->outcome());
   trial.means.clear();
-  for (const TrialMeasure& measure : measures_)
+  for (const TrialMeasure& measure : measures_) {
     trial.means.push_back(
         trial.batches->unavailabilities(measure.service, measure.uses_rare_events));
+  }
   if (!is_worth_keeping) trial.batches.reset();
 }
 

@@ -97,7 +97,8 @@ YamlValue shortened_document(const Versions& root, const EntryPaths& long_entrie
         long_entries);
     const bool is_all_implied = section.entries.empty() && !edited.entries.empty();
     if (is_all_implied && (written == nullptr || !written->entries.empty())) continue;
-    shortened.entries.push_back({key, is_all_implied ? *written : std::move(section)});
+    if (is_all_implied) section = *written;
+    shortened.entries.push_back({key, std::move(section)});
   }
   return shortened;
 }
