@@ -575,7 +575,7 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
       {"host,age_days,status,failed\na,10,failed,1\nb,20,failed,1\nc,3,running,1\n",
        {"2 failed, 1 censored", "3 observed times\n"}},
       {"disk,ttf_h,failure time_h\na,3,20\nb,9,30\n", {"6.", "25"}},
-      {"disk,x 1,x2\na,100,20\nb,200,30\n", {"150d", "25"}},
+      {"disk,x 1,x2\na,100,20\nb,200,30\n", {"150d", "25", "time to repair"}},
       {"age,time,died\n70,10,1\n60,20,1\n", {"65", "15"}},
       {"12,5\n30,2\n", {"21.4d"}},
   };
