@@ -8,7 +8,7 @@
 //  - Sizes: hosts and disks that follow from a demand start at the cheapest size that keeps the
 //    rules. After the other changes, dearer sizes are tried in order of price (size_ladder.hpp).
 //  - Descent: from the three best starts, the best change of one tier at a time.
-//  - Exchanges: all changes of nearly the best designs, until seconds of them bring no gain.
+//  - Exchanges: all changes of nearly the best designs, until a few seconds bring no gain.
 //  - Finalists: today's design, up to six that may be the cheapest, and up to two on each side of
 //    the trade-off between spending and downtime.
 //
