@@ -15,7 +15,7 @@ enum class ColumnRole : unsigned char {
   duration,     ///< either of these
   entry_age,    ///< age at which observation began (left truncation)
   status,       ///< failed or censored; of an incident, open or closed
-  cause,        ///< stands in for a missing status
+  cause,        ///< used as the status if the table has no status column
   closed_flag,  ///< "resolved" or "ongoing", with yes or no
   count,        ///< number of identical lifetimes that the row represents
   // The remaining roles are points in time.

@@ -39,7 +39,7 @@ class DateReader {
   DateOrder order_ = DateOrder::year_first;
 };
 
-/// Returns true for what stands in place of an end date: nothing, "running", "today", 9999-12-31.
+/// Returns true if the cell means "not ended yet": empty, "running", "today" or 9999-12-31.
 bool is_end_date_placeholder(std::string_view text);
 
 }  // namespace nines

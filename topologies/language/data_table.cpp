@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kMaxRowsAboveHeader = 100;
 
-/// Returns the number of cells up to the last one that is filled.
+/// Returns the number of cells in a row, without its trailing empty cells.
 std::size_t filled_width(const std::vector<CsvCell>& cells) {
   std::size_t width = cells.size();
   while (width > 0 && cells[width - 1].text.empty()) --width;

@@ -8,7 +8,7 @@ namespace nines::history {
 /// The columns that say more of an incident than when it was and what it hit.
 struct IncidentDetails {
   RecordColumns columns;
-  const RecordColumn* state = nullptr;  ///< the one that says whether it is closed
+  const RecordColumn* state = nullptr;  ///< the column that marks an incident open or closed
 };
 
 /// Removes rows from `table.rows`, and returns the reason for each. Warns of the remaining rows

@@ -49,7 +49,7 @@ class InputTrials {
     bool is_valid = true;
     std::size_t batch_count = 0;
     std::vector<std::vector<double>> means = {};  ///< by measure, then by batch
-    std::unique_ptr<InputBatches> batches = {};   ///< null: the next extension starts anew
+    std::unique_ptr<InputBatches> batches = {};   ///< null: `extend` simulates from batch 0
     double rare_event_cpu_s = 0.0;                ///< estimated, of all its batches
   };
   /// Returns null if the trial's topology is invalid.
