@@ -27,6 +27,13 @@ std::string option_for_each(const char* option, const RecordColumns& columns) {
   });
 }
 
+bool names_unit_or_place(const RecordColumn& column) {
+  return column.words.size() == 1 &&
+         has_any_word(column.words, {"host", "server", "node", "disk", "device", "serial", "name",
+                                     "model", "vendor", "rack", "site", "modell", "hersteller",
+                                     "standort", "모델", "제조사"});
+}
+
 class LifetimeColumnFinder {
  public:
   explicit LifetimeColumnFinder(RecordTable& table) : table_(table), options_(table.options) {}
@@ -208,7 +215,7 @@ class LifetimeColumnFinder {
       table_.diagnostics.add_error(table_.columns().front().span, "--failed needs a status column",
                                    "name it with --status");
     } else {
-      warn_if_all_count_as_failures();
+      ask_before_counting_all_as_failed();
     }
   }
 
@@ -237,26 +244,28 @@ class LifetimeColumnFinder {
   }
 
   /// Such a column may mark the failures in words that nines does not know, or by its empty cells.
-  bool divides_units_in_two(const RecordColumn& column) const {
-    std::set<std::string_view> kinds;
-    for (auto row = table_.rows.begin(); row != table_.rows.end() && kinds.size() <= 2; ++row) {
-      const std::string_view text = table_.cell(*row, column).text;
-      kinds.insert(column.kind == CellKind::dates && !text.empty() ? "date" : text);
+  bool divides_units_into_states(const RecordColumn& column) const {
+    // A third state, such as "removed", is a word. Three numbers are more likely sizes or racks.
+    const std::size_t max_states = column.kind == CellKind::numbers ? 2 : 3;
+    std::set<std::string_view> states;
+    for (const std::size_t row : table_.rows) {
+      const std::string_view text = table_.cell(row, column).text;
+      states.insert(column.kind == CellKind::dates && !text.empty() ? "date" : text);
+      if (states.size() > max_states) return false;
     }
-    return kinds.size() == 2 && table_.rows.size() > 2;
+    return states.size() > 1 && table_.rows.size() > states.size();
   }
 
-  void warn_if_all_count_as_failures() {
+  void ask_before_counting_all_as_failed() {
     if (found_.failed != nullptr || found_.removed != nullptr) return;
     for (const RecordColumn* column : table_.columns_other_than(found_.used())) {
-      if (!divides_units_in_two(*column)) continue;
-      return table_.diagnostics.add_warning(
+      if (names_unit_or_place(*column) || !divides_units_into_states(*column)) continue;
+      return table_.diagnostics.add_error(
           column->span,
-          fmt::format("every unit counts as failed, but column '{}' may show which ones did",
-                      column->name),
+          fmt::format("cannot tell whether column '{}' shows which units failed", column->name),
           column->kind == CellKind::dates
-              ? "rename it to 'failed' if it does; otherwise add --status none"
-              : fmt::format("add --status {} to use it, or --status none",
+              ? "rename it to 'failed' if it does, or add --status none if all units failed"
+              : fmt::format("add --status {} to use it, or --status none if all units failed",
                             shell_quote(column->name)));
     }
   }

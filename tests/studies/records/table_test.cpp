@@ -65,8 +65,11 @@ TEST(LifetimeTable, NeverCountsRunningUnitsAsFailedWithoutSayingSo) {
                            "Tage;Getauscht am\n10;23.07.2021\n20;\n"})
     EXPECT_EQ(format_lifetimes_in_days(text), "10! 20") << text;
   EXPECT_TRUE(has_text(diagnostics_for("days,F/S\n10,F\n20,S\n"), "add --status F/S to use it"));
-  EXPECT_TRUE(has_text(diagnostics_for("days,light\n10,red\n20,green\n30,green\n"),
-                       "every unit counts as failed, but column 'light' may show"));
+  for (const char* text : {"days,light\n10,red\n20,green\n30,green\n",
+                           "days,light\n10,red\n20,green\n30,green\n40,amber\n"}) {
+    EXPECT_TRUE(has_text(diagnostics_for(text),
+                         "error: cannot tell whether column 'light' shows which units failed"));
+  }
 }
 
 TEST(LifetimeTable, CountsUnitsAndLeavesOutTotals) {
