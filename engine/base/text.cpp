@@ -67,7 +67,14 @@ std::string normalize_text(std::string bytes) {
   const bool has_mac_line_ends = bytes.find('\n') == std::string::npos;
   for (std::size_t i = bytes.starts_with("\xEF\xBB\xBF") ? 3 : 0; i < bytes.size(); ++i) {
     const std::string_view rest = std::string_view(bytes).substr(i);
-    if (bytes[i] == '\r' && has_mac_line_ends) {
+    const auto may_change = [](char c) {
+      return c == '\r' || c == '\\' || c == '\xC2' || c == '\xE2';
+    };
+    if (!may_change(bytes[i])) {
+      const std::string_view kept(rest.begin(), std::ranges::find_if(rest, may_change));
+      out += kept;
+      i += kept.size() - 1;
+    } else if (bytes[i] == '\r' && has_mac_line_ends) {
       out += '\n';
     } else if (rest.starts_with("\xC2\xA0")) {  // no-break space
       out += ' ';

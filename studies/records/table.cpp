@@ -33,7 +33,7 @@ class LifetimeReader {
 
   std::vector<LifetimeGroup> read() {
     skip_unlabelled_total();
-    find_observation_end();
+    read_observation_end();
     read_statuses();
     if (diagnostics_.has_errors()) return {};
     for (const std::size_t row : table_.rows) read_row(row);
@@ -85,11 +85,16 @@ class LifetimeReader {
     }
   }
 
-  void find_observation_end() {
+  /// Returns `--until`, or else the latest date, which a table without open periods never needs.
+  double observation_end_s() {
+    if (!observation_end_s_) observation_end_s_ = dates_.latest_s().value_or(0.0);
+    return *observation_end_s_;
+  }
+
+  void read_observation_end() {
     const std::string& until = table_.options.observation_end_date;
-    if (until.empty()) {
-      observation_end_s_ = dates_.latest_s().value_or(0.0);
-    } else if (const auto date = parse_date(until, dates_.order())) {
+    if (until.empty()) return;
+    if (const auto date = parse_date(until, dates_.order())) {
       observation_end_s_ = date->unix_s;
     } else {
       diagnostics_.add_error(SourceSpan{0, 0},
@@ -239,7 +244,7 @@ class LifetimeReader {
           span,
           fmt::format("an incident without an end date counts as still open on {}, the latest date "
                       "in the table",
-                      format_long_date(observation_end_s_)),
+                      format_long_date(observation_end_s())),
           kUntilHint);
     }
     return Lifetime{*time_s, false};
@@ -282,13 +287,13 @@ class LifetimeReader {
       if (end_s == begin_s) note_zero_time(cell(row, end).span);
       return end_s ? std::optional(*end_s - *begin_s) : std::nullopt;
     }
-    if (*begin_s > observation_end_s_) {
+    const double until_s = observation_end_s();
+    if (*begin_s > until_s) {
       diagnostics_.add_cell_error(cell(row, begin).span,
                                   "is after --until " + table_.options.observation_end_date,
                                   "pass a later date to --until");
     }
-    return *begin_s < observation_end_s_ ? std::optional(observation_end_s_ - *begin_s)
-                                         : std::nullopt;
+    return *begin_s < until_s ? std::optional(until_s - *begin_s) : std::nullopt;
   }
 
   void note_zero_time(SourceSpan span) {
@@ -319,7 +324,7 @@ class LifetimeReader {
   LifetimeColumns columns_;
   DurationReader durations_;
   DateReader dates_;
-  double observation_end_s_ = 0.0;
+  std::optional<double> observation_end_s_;
   IsFailureByStatus is_failure_by_status_;
   std::vector<LifetimeGroup> groups_;
   std::unordered_map<std::string_view, std::size_t> group_index_by_name_;

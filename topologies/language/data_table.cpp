@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "engine/base/check.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -133,6 +134,11 @@ bool DataTable::is_comment(const std::vector<CsvCell>& cells) const {
                                "source:", "hinweis:",  "quelle:",      "출처:",  "참고:"};
   constexpr std::array kMarks{"#", "*", "†", "※"};
   const std::string_view first = cells.front().text;
+  // Most rows begin with a number, a date or an identifier, and folding them all is slow.
+  const auto initial = static_cast<unsigned char>(first.empty() ? '0' : first.front());
+  if (std::isdigit(initial) != 0 ||
+      (std::isalpha(initial) != 0 && !first.contains(' ') && !first.contains(':')))
+    return false;
   const std::string folded = fold_text(first);
   if (std::ranges::any_of(kLabels, [&](const char* label) { return folded.starts_with(label); }))
     return true;
