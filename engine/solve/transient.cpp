@@ -1,11 +1,13 @@
 #include "engine/solve/transient.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <complex>
 #include <limits>
 #include <numbers>
 #include <optional>
+#include <utility>
 
 #include <fmt/format.h>
 #include <Eigen/Dense>
@@ -89,6 +91,39 @@ void extrapolate(const JumpWeights& jumps, std::size_t k, double growth_factor,
   }
 }
 
+/// Predicts whether the growth factors will agree in time. Their spread falls geometrically at
+/// best, so its fall over the second half of the jumps so far gives a lower limit on the rest.
+class ConvergenceForecast {
+ public:
+  explicit ConvergenceForecast(double max_jumps) : max_jumps_(max_jumps) {}
+
+  /// Must be called whenever `jumps` is a power of two.
+  bool is_hopeless(std::size_t jumps, double spread, double target) {
+    constexpr double kMinShareOfJumps = 1.0 / 32;  // the first jumps are irregular
+    if (!std::has_single_bit(jumps)) return false;
+    const double fall = std::log(std::exchange(spread_at_half_, spread) / spread);
+    const auto done = static_cast<double>(jumps);
+    return done > kMinShareOfJumps * max_jumps_ &&
+           0.5 * done * std::log(spread / target) > fall * (max_jumps_ - done);
+  }
+
+ private:
+  double max_jumps_;
+  double spread_at_half_ = std::numeric_limits<double>::infinity();
+};
+
+GrowthFactorBounds find_growth_factors(const Vector& exit_rates, const Vector& before,
+                                       const Vector& after) {
+  GrowthFactorBounds growth;
+  for (std::size_t j = 0; j < before.size(); ++j) {
+    if (exit_rates[j] == 0 || after[j] == 0) continue;
+    growth.min = std::min(growth.min, after[j] / before[j]);
+    growth.max = std::max(growth.max, after[j] / before[j]);
+  }
+  if (growth.max == 0) growth.min = 0.0;  // all probability has been absorbed
+  return growth;
+}
+
 /// Returns nullopt if the solution would take more than `max_jumps` jumps.
 std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chain, double t_s,
                                                          double rate, double max_jumps,
@@ -115,6 +150,9 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
   Vector p = initial_distribution(chain);
   Vector next(n);
   const std::size_t last = jumps.end();
+  const bool may_give_up =
+      static_cast<double>(last) > max_jumps && n <= options.max_states_for_laplace_inversion;
+  ConvergenceForecast forecast(max_jumps);
   for (std::size_t k = 0; k < last; ++k) {
     const double w = jumps.probability(k);
     const double s = jumps.time_s(k);
@@ -122,27 +160,25 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
       result.probability[i] += w * p[i];
       result.occupation_time_s[i] += s * p[i];
     }
-    GrowthFactorBounds growth;
     for (std::size_t j = 0; j < n; ++j) {
       const RateMatrix::Row row = incoming[j];
       double sum = p[j] * stay_probability[j];
       for (std::size_t e = 0; e < row.size(); ++e) sum += p[row.column[e]] * row.rate[e];
       next[j] = sum;
     }
-    const bool is_check_step = k % kCheckInterval == kCheckInterval - 1;
-    for (std::size_t j = 0; is_check_step && j < n; ++j) {
-      if (exit_rates[j] == 0 || next[j] == 0) continue;
-      growth.min = std::min(growth.min, next[j] / p[j]);
-      growth.max = std::max(growth.max, next[j] / p[j]);
-    }
     p.swap(next);
-    const auto jumps_left = static_cast<double>(last - k);
-    if (is_check_step && growth.max == 0) growth.min = 0.0;  // all probability has been absorbed
-    if (is_check_step && (growth.max - growth.min) * jumps_left <= kExtrapolationError) {
-      const double growth_factor = has_absorbing ? 0.5 * (growth.min + growth.max) : 1.0;
-      extrapolate(jumps, k, growth_factor, incoming, exit_rates, p, result);
-      result.error_bound = kExtrapolationError;
-      return result;
+    if (k % kCheckInterval == kCheckInterval - 1) {
+      const GrowthFactorBounds growth = find_growth_factors(exit_rates, next, p);
+      const auto jumps_left = static_cast<double>(last - k);
+      const double spread = growth.max - growth.min;
+      if (spread * jumps_left <= kExtrapolationError) {
+        const double growth_factor = has_absorbing ? 0.5 * (growth.min + growth.max) : 1.0;
+        extrapolate(jumps, k, growth_factor, incoming, exit_rates, p, result);
+        result.error_bound = kExtrapolationError;
+        return result;
+      }
+      if (may_give_up && forecast.is_hopeless(k + 1, spread, kExtrapolationError / jumps_left))
+        return std::nullopt;
     }
     if (static_cast<double>(k) > max_jumps) return std::nullopt;
     if (k % 256 == 0) {

@@ -131,6 +131,28 @@ TEST(Transient, MethodsAgree) {
   }
 }
 
+/// A fast pair of states, from which a third is reached at a rate of 1e-9.
+TEST(Transient, GivesUpEarlyOnAChainThatConvergesTooSlowly) {
+  MarkovChain chain;
+  chain.outgoing_rates.append_to_current_row(1, 1.0);
+  chain.outgoing_rates.end_row();
+  chain.outgoing_rates.append_to_current_row(0, 0.5);
+  chain.outgoing_rates.append_to_current_row(2, 1.5e-9);
+  chain.outgoing_rates.end_row();
+  chain.outgoing_rates.append_to_current_row(1, 1e-9);
+  chain.outgoing_rates.end_row();
+  chain.initial_probabilities = {{0, 1.0}};
+  constexpr double kMaxJumps = 1e6;
+  int reports = 0;
+  const TransientSolution solution = solve_transient(chain, 1e9,
+                                                     {.max_states_for_matrix_squaring = 0,
+                                                      .max_uniformisation_work = 7 * kMaxJumps,
+                                                      .on_progress = [&](double) { ++reports; }});
+  EXPECT_EQ(solution.method, "contour");
+  EXPECT_NEAR(solution.probability[2], 0.5 * -std::expm1(-2.0), 1e-6);
+  EXPECT_LT(reports, kMaxJumps / 256 / 10);  // one for every 256 jumps
+}
+
 // ---- Exploration of models
 
 TEST(Explore, RejectsAndListsAllNonExponentialTimes) {
