@@ -22,15 +22,20 @@ PoolLayout::PoolLayout(std::vector<Disk> disks, RedundancyScheme scheme, std::si
     : disks_(std::move(disks)),
       scheme_(scheme),
       group_count_(group_count),
+      disks_by_size_(disks_.size()),
       groups_by_disk_(disks_.size()) {
   double total_bytes = 0.0;
   for (const Disk& disk : disks_) {
     cumulative_bytes_.push_back(total_bytes += disk.size_bytes);
-    domain_count_ = std::max<std::size_t>(domain_count_, disk.domain + 1);
+    if (disk.domain >= domains_.size()) domains_.resize(disk.domain + 1);
+    domains_[disk.domain].bytes += disk.size_bytes;
+    ++domains_[disk.domain].disk_count;
   }
-  CHECK(std::cmp_greater_equal(domain_count_, scheme_.width()), "{} domains are too few",
-        domain_count_);
-  usable_bytes_ = usable_bytes([](std::uint32_t) { return true; });
+  CHECK(std::cmp_greater_equal(domains_.size(), scheme_.width()), "{} domains are too few",
+        domains_.size());
+  std::ranges::iota(disks_by_size_, 0U);
+  std::ranges::sort(disks_by_size_, {}, [&](std::uint32_t d) { return disks_[d].size_bytes; });
+  usable_bytes_ = usable_bytes({});
   for (std::uint32_t group = 0; group < group_count; ++group) {
     Pieces pieces;
     complete(group, 0, {}, pieces);
@@ -53,9 +58,8 @@ PoolLayout PoolLayout::of_blocks(std::vector<Disk> disks, RedundancyScheme schem
   return layout;
 }
 
-void PoolLayout::for_each_worst_hit_block(std::uint32_t disk, const DiskList& missing,
-                                          const DiskList& moved,
-                                          const std::function<void(const Pieces&)>& visit) const {
+bool PoolLayout::any_worst_hit_block(int count, std::uint32_t disk, const DiskList& missing,
+                                     const DiskList& moved, const GroupTest& test) const {
   const auto may_join = [&](const Pieces& pieces, std::uint32_t d) {
     return std::ssize(pieces) < scheme_.width() && blocks_->may_join(pieces, d) &&
            !std::ranges::binary_search(moved, d);
@@ -64,13 +68,15 @@ void PoolLayout::for_each_worst_hit_block(std::uint32_t disk, const DiskList& mi
   for (const std::uint32_t d : missing) {
     if (may_join(pieces, d)) pieces.push_back(d);
   }
-  visit(pieces);
+  if (std::ssize(pieces) < count) return false;
+  if (test(pieces)) return true;
   for (std::uint32_t d = 0; d < disks_.size(); ++d) {
     if (!may_join(pieces, d)) continue;
     pieces.push_back(d);
-    visit(pieces);
+    if (test(pieces)) return true;
     pieces.pop_back();
   }
+  return false;
 }
 
 std::span<const std::uint32_t> PoolLayout::home_disks(std::size_t group) const {
@@ -107,101 +113,108 @@ PoolLayout::Pieces PoolLayout::pieces_of(std::size_t group, const DiskList& move
   return pieces;
 }
 
-void PoolLayout::for_each_group_on(const DiskList& disks, const DiskList& missing,
-                                   const DiskList& moved,
-                                   const std::function<void(const Pieces&)>& visit) const {
-  const auto is_moved = [&](std::uint32_t d) { return std::ranges::binary_search(moved, d); };
-  const auto is_wanted = [&](std::uint32_t d) {
-    return std::ranges::binary_search(disks, d) && !is_moved(d);
+int PoolLayout::count_domains(const DiskList& disks) const {
+  DiskList domains;
+  for (const std::uint32_t d : disks) {
+    if (!contains(domains, disks_[d].domain)) domains.push_back(disks_[d].domain);
+  }
+  return static_cast<int>(domains.size());
+}
+
+/// Drops the disks of the `domain_count` domains that have the most of them.
+PoolLayout::DiskList PoolLayout::without_largest_domains(DiskList disks, int domain_count) const {
+  if (domain_count <= 0) return disks;
+  boost::container::small_vector<std::uint32_t, 128> sizes(domains_.size());
+  for (const std::uint32_t d : disks) ++sizes[disks_[d].domain];
+  const auto size_of_domain = [&](std::uint32_t d) { return sizes[disks_[d].domain]; };
+  for (int i = 0; i < domain_count && !disks.empty(); ++i) {
+    const std::uint32_t largest = disks_[std::ranges::max(disks, {}, size_of_domain)].domain;
+    const auto is_dropped = [&](std::uint32_t d) { return disks_[d].domain == largest; };
+    disks.erase(std::remove_if(disks.begin(), disks.end(), is_dropped), disks.end());
+  }
+  return disks;
+}
+
+/// A group lacks `count` pieces only if that many of its home disks are missing or have moved.
+/// These are in different domains, so one is outside any `count` - 1 domains. That spares the
+/// search the many groups on a failed host.
+bool PoolLayout::any_group_lacking(int count, const DiskList& disks, const DiskList& missing,
+                                   const DiskList& moved, const GroupTest& test) const {
+  if (blocks_) {
+    return std::ranges::any_of(disks, [&](std::uint32_t d) {
+      return !std::ranges::binary_search(moved, d) &&
+             any_worst_hit_block(count, d, missing, moved, test);
+    });
+  }
+  CHECK(count > 0, "every group lacks {} pieces", count);
+  if (count_domains(missing) < count) return false;
+  constexpr std::uint8_t kAbsent = 1, kMissing = 2, kWanted = 4, kSearched = 8;
+  boost::container::small_vector<std::uint8_t, 1024> flags(disks_.size());
+  DiskList absent = missing;
+  absent.insert(absent.end(), moved.begin(), moved.end());
+  for (const std::uint32_t d : moved) flags[d] = kAbsent;
+  for (const std::uint32_t d : missing) flags[d] = kAbsent | kMissing;
+  for (const std::uint32_t d : disks) flags[d] |= kWanted;
+  DiskList to_search = without_largest_domains(std::move(absent), count - 1);
+  if (moved.empty() && disks.size() < to_search.size()) to_search = disks;
+  const auto count_with = [&](std::uint8_t flag, const auto& pieces) {
+    return std::ranges::count_if(pieces, [&](std::uint32_t d) { return (flags[d] & flag) != 0; });
   };
-  for (const std::uint32_t disk : disks) {
-    if (is_moved(disk)) continue;
-    if (blocks_) for_each_worst_hit_block(disk, missing, moved, visit);
-    for (const std::uint32_t group : groups_by_disk_[disk]) visit(pieces_of(group, moved));
-  }
-  if (std::ranges::none_of(disks, is_wanted)) return;
-  for (const std::uint32_t from : moved) {
-    for (const std::uint32_t group : groups_by_disk_[from]) {
+  for (const std::uint32_t disk : to_search) {
+    for (const std::uint32_t group : groups_by_disk_[disk]) {
       const std::span<const std::uint32_t> home = home_disks(group);
-      if (*std::ranges::find_if(home, is_moved) != from || std::ranges::any_of(home, is_wanted))
-        continue;
-      if (const Pieces pieces = pieces_of(group, moved); std::ranges::any_of(pieces, is_wanted))
-        visit(pieces);
+      if (count_with(kAbsent, home) < count || count_with(kSearched, home) > 0) continue;
+      const Pieces pieces = pieces_of(group, moved);
+      if (count_with(kMissing, pieces) >= count && count_with(kWanted, pieces) > 0 && test(pieces))
+        return true;
     }
+    flags[disk] |= kSearched;
   }
+  return false;
 }
 
 bool PoolLayout::any_group_lacks_more_than(int limit, const DiskList& missing,
                                            const DiskList& moved) const {
   if (blocks_) return blocks_->has_pieces_on(limit + 1, {missing.data(), missing.size()});
-  // A placement group has at most one piece in each domain, which decides most states.
-  Pieces domains;
-  for (std::size_t i = 0; i < missing.size() && std::ssize(domains) <= limit; ++i) {
-    if (!contains(domains, disks_[missing[i]].domain)) domains.push_back(disks_[missing[i]].domain);
-  }
-  if (std::ssize(domains) <= limit) return false;
-  const auto is_missing = [&](std::uint32_t d) { return std::ranges::binary_search(missing, d); };
-  // By placement group: its pieces that are missing or have moved. All 0 between calls.
-  thread_local std::vector<std::uint8_t> absent_counts;
-  if (absent_counts.size() < group_count_) absent_counts.resize(group_count_);
-  std::uint8_t* const counts = absent_counts.data();
-  DiskList absent = missing;
-  absent.insert(absent.end(), moved.begin(), moved.end());
-  bool is_found = false;
-  std::size_t counted = 0;
-  for (; counted < absent.size() && !is_found; ++counted) {
-    for (const std::uint32_t group : groups_by_disk_[absent[counted]]) {
-      if (++counts[group] == limit + 1 && !is_found)
-        is_found = std::ranges::count_if(pieces_of(group, moved), is_missing) > limit;
-    }
-  }
-  for (std::size_t i = 0; i < counted; ++i) {
-    for (const std::uint32_t group : groups_by_disk_[absent[i]]) counts[group] = 0;
-  }
-  return is_found;
+  return any_group_lacking(limit + 1, missing, missing, moved, [](const Pieces&) { return true; });
 }
 
 double PoolLayout::share_of_groups_lacking(int count, std::uint32_t disk, const DiskList& missing,
                                            const DiskList& moved) const {
   if (std::ssize(missing) < count) return 0.0;
   if (blocks_) return blocks_->share_with_pieces_on(count, disk, {missing.data(), missing.size()});
-  const auto is_missing = [&](std::uint32_t d) { return std::ranges::binary_search(missing, d); };
   double groups = 0.0;
-  for_each_group_on({disk}, missing, moved, [&](const Pieces& pieces) {
-    groups += std::ranges::count_if(pieces, is_missing) >= count ? 1.0 : 0.0;
+  any_group_lacking(std::max(1, count), {disk}, missing, moved, [&](const Pieces&) {
+    groups += 1.0;
+    return false;
   });
   return groups / static_cast<double>(group_count_);
 }
 
-double PoolLayout::usable_bytes(const DiskTest& is_in_use) const {
-  boost::container::small_vector<double, 128> bytes_by_domain(domain_count_, 0.0);
-  for (std::uint32_t d = 0; d < disks_.size(); ++d) {
-    if (is_in_use(d)) bytes_by_domain[disks_[d].domain] += disks_[d].size_bytes;
+double PoolLayout::usable_bytes(const DiskList& unused) const {
+  boost::container::small_vector<Domain, 128> left(domains_.begin(), domains_.end());
+  for (const std::uint32_t d : unused) {
+    Domain& domain = left[disks_[d].domain];
+    domain.bytes = --domain.disk_count == 0 ? 0.0 : domain.bytes - disks_[d].size_bytes;
   }
-  const auto width = static_cast<std::ptrdiff_t>(scheme_.width());
-  std::partial_sort(bytes_by_domain.begin(), bytes_by_domain.begin() + width, bytes_by_domain.end(),
-                    std::greater());
   // Each domain that is too large to fill takes a piece of every group; the others share the rest.
-  for (auto first = bytes_by_domain.begin();; ++first) {
-    const auto pieces_left = static_cast<double>(width - (first - bytes_by_domain.begin()));
-    const double bytes_per_piece = std::accumulate(first, bytes_by_domain.end(), 0.0) / pieces_left;
-    if (*first <= bytes_per_piece) return bytes_per_piece * scheme_.data_pieces;
+  for (int pieces_left = scheme_.width();; --pieces_left) {
+    double bytes = 0.0;
+    for (const Domain& domain : left) bytes += domain.bytes;
+    double& largest_bytes = std::ranges::max_element(left, {}, &Domain::bytes)->bytes;
+    if (largest_bytes <= bytes / pieces_left) return bytes / pieces_left * scheme_.data_pieces;
+    largest_bytes = 0.0;
   }
 }
 
 /// The number of pieces on a disk is binomial. The maximum of n such counts is estimated as the
 /// mean plus sqrt(2 ln n) standard deviations, for the smallest disk, whose fill varies most. The
 /// balancer limits the excess in a healthy pool, but does not run during a rebuild.
-double PoolLayout::imbalance(const DiskTest& is_in_use) const {
-  double smallest_bytes = HUGE_VAL;
-  double in_use = 0.0;
-  for (std::uint32_t d = 0; d < disks_.size(); ++d) {
-    if (!is_in_use(d)) continue;
-    smallest_bytes = std::min(smallest_bytes, disks_[d].size_bytes);
-    in_use += 1.0;
-  }
-  const double bytes_left = usable_bytes(is_in_use);
+double PoolLayout::imbalance(const DiskList& unused, double bytes_left) const {
   if (bytes_left == 0) return 1.0;
+  const auto is_in_use = [&](std::uint32_t d) { return !std::ranges::binary_search(unused, d); };
+  const double smallest_bytes = disks_[*std::ranges::find_if(disks_by_size_, is_in_use)].size_bytes;
+  const auto in_use = static_cast<double>(disks_.size() - unused.size());
   const auto groups = static_cast<double>(group_count_);
   const auto mean_pieces = [&](double usable) {
     return groups * std::min(1.0, smallest_bytes * scheme_.data_pieces / usable);
@@ -209,7 +222,7 @@ double PoolLayout::imbalance(const DiskTest& is_in_use) const {
   const double pieces = mean_pieces(bytes_left);
   const double received = pieces - mean_pieces(usable_bytes_);
   // After a failure, the maximum is taken over all pairs of a disk and a failed domain.
-  const double sample_count = in_use * (received > 0 ? static_cast<double>(domain_count_) : 1.0);
+  const double sample_count = in_use * (received > 0 ? static_cast<double>(domains_.size()) : 1.0);
   const auto excess = [&](double variance) {
     return std::sqrt(2.0 * std::log(sample_count) * variance);
   };
@@ -218,9 +231,10 @@ double PoolLayout::imbalance(const DiskTest& is_in_use) const {
   return 1.0 + std::min({unbalanced, balanced, groups - pieces}) / pieces;
 }
 
-double PoolLayout::fill_of_fullest_disk(double data_bytes, const DiskTest& is_in_use) const {
-  const double bytes = usable_bytes(is_in_use);
-  return bytes == 0 ? HUGE_VAL : data_bytes == 0 ? 0.0 : imbalance(is_in_use) * data_bytes / bytes;
+double PoolLayout::fill_of_fullest_disk(double data_bytes, const DiskList& unused) const {
+  const double bytes = usable_bytes(unused);
+  if (bytes == 0) return HUGE_VAL;
+  return data_bytes == 0 ? 0.0 : imbalance(unused, bytes) * data_bytes / bytes;
 }
 
 }  // namespace nines

@@ -9,12 +9,12 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <vector>
 
 #include <boost/container/small_vector.hpp>
 
-#include <optional>
 #include "models/compiled/block_placement.hpp"
 
 namespace nines {
@@ -40,7 +40,7 @@ class PoolLayout {
   /// The disks that hold the pieces of one placement group, as indices into `disks()`.
   using Pieces = BlockPlacement::DiskSet;
   using DiskList = boost::container::small_vector<std::uint32_t, 64>;  ///< in ascending order
-  using DiskTest = std::function<bool(std::uint32_t)>;
+  using GroupTest = std::function<bool(const Pieces&)>;
 
   /// The domains must be numbered from 0 without gaps, and be at least as many as the pieces.
   PoolLayout(std::vector<Disk> disks, RedundancyScheme scheme, std::size_t group_count);
@@ -52,7 +52,10 @@ class PoolLayout {
 
   const std::vector<Disk>& disks() const { return disks_; }
   const RedundancyScheme& scheme() const { return scheme_; }
-  std::size_t domain_count() const { return domain_count_; }
+  std::size_t domain_count() const { return domains_.size(); }
+  std::size_t disk_count_of(std::size_t domain) const { return domains_[domain].disk_count; }
+  double raw_bytes() const { return cumulative_bytes_.back(); }
+  double largest_disk_bytes() const { return disks_[disks_by_size_.back()].size_bytes; }
   std::size_t group_count() const { return group_count_; }
   /// Returns the number of pieces on `disk` while every disk is in use.
   std::size_t piece_count(std::uint32_t disk) const {
@@ -62,11 +65,13 @@ class PoolLayout {
   /// `moved` are the disks whose pieces have been rebuilt elsewhere.
   Pieces pieces_of(std::size_t group, const DiskList& moved = {}) const;
 
-  /// Calls `visit(pieces)` for each placement group with a piece on `disks`; once if they are in
-  /// one domain. Of blocks, it visits only those with many pieces on `missing` disks, and gives one
-  /// further piece of each.
-  void for_each_group_on(const DiskList& disks, const DiskList& missing, const DiskList& moved,
-                         const std::function<void(const Pieces&)>& visit) const;
+  /// Returns how many domains `disks` are in. No placement group has more pieces on them.
+  int count_domains(const DiskList& disks) const;
+  /// Applies `test` once to each placement group with at least `count` pieces on `missing`, one of
+  /// them on `disks`, and returns true as soon as it holds. Of blocks, it tries only those with the
+  /// most pieces on `missing`, and gives one further piece of each.
+  bool any_group_lacking(int count, const DiskList& disks, const DiskList& missing,
+                         const DiskList& moved, const GroupTest& test) const;
 
   /// True if a placement group has more than `limit` pieces on the `missing` disks.
   bool any_group_lacks_more_than(int limit, const DiskList& missing,
@@ -75,22 +80,27 @@ class PoolLayout {
   double share_of_groups_lacking(int count, std::uint32_t disk, const DiskList& missing,
                                  const DiskList& moved) const;
 
-  /// Returns the most data that fits on the disks for which `is_in_use` is true. A domain holds at
-  /// most one piece of each placement group, so an oversized domain cannot be filled.
-  double usable_bytes(const DiskTest& is_in_use) const;
+  /// Returns the most data that fits without the `unused` disks. A domain holds at most one piece
+  /// of each placement group, so an oversized domain cannot be filled.
+  double usable_bytes(const DiskList& unused) const;
   double usable_bytes() const { return usable_bytes_; }
   /// Returns how many times fuller than the mean the fullest disk may be, after Ceph's balancer has
-  /// run and the disks that are not in use have then been rebuilt on the others.
-  double imbalance(const DiskTest& is_in_use) const;
-  double imbalance() const {
-    return imbalance([](std::uint32_t) { return true; });
+  /// run and the `unused` disks have then been rebuilt on the others.
+  double imbalance(const DiskList& unused = {}) const {
+    return imbalance(unused, usable_bytes(unused));
   }
   /// Returns how full `data_bytes` make that disk; infinity if too few domains are in use.
-  double fill_of_fullest_disk(double data_bytes, const DiskTest& is_in_use) const;
+  double fill_of_fullest_disk(double data_bytes, const DiskList& unused) const;
 
  private:
-  void for_each_worst_hit_block(std::uint32_t disk, const DiskList& missing, const DiskList& moved,
-                                const std::function<void(const Pieces&)>& visit) const;
+  struct Domain {
+    double bytes = 0.0;
+    std::size_t disk_count = 0;
+  };
+  double imbalance(const DiskList& unused, double bytes_left) const;
+  bool any_worst_hit_block(int count, std::uint32_t disk, const DiskList& missing,
+                           const DiskList& moved, const GroupTest& test) const;
+  DiskList without_largest_domains(DiskList disks, int domain_count) const;
   std::span<const std::uint32_t> home_disks(std::size_t group) const;
   void complete(std::size_t group, std::uint64_t first_draw, const DiskList& moved,
                 Pieces& pieces) const;
@@ -98,7 +108,8 @@ class PoolLayout {
   std::vector<Disk> disks_;
   RedundancyScheme scheme_;
   std::size_t group_count_;
-  std::size_t domain_count_ = 0;
+  std::vector<Domain> domains_;
+  std::vector<std::uint32_t> disks_by_size_;
   double usable_bytes_ = 0.0;
   std::vector<double> cumulative_bytes_;   ///< by disk
   std::vector<std::uint32_t> home_disks_;  ///< by placement group, then by piece

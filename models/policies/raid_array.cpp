@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <ranges>
 #include <span>
 
 #include <boost/container/small_vector.hpp>
@@ -21,6 +22,7 @@ class RaidArray final : public Reaction {
     const CompiledComponent* component;
     VariableId has_data;
     TimerId rebuild_timer;
+    bool can_lose_data_while_up;
   };
   struct Config {
     std::vector<Disk> disks;
@@ -32,14 +34,12 @@ class RaidArray final : public Reaction {
     StalePieces stale;
   };
 
-  explicit RaidArray(Config config) : config_(std::move(config)) {
-    for (std::size_t first = 0; first < config_.disks.size(); first += config_.layout.set_size)
-      sets_.push_back(std::span(config_.disks).subspan(first, config_.layout.set_size));
-  }
+  explicit RaidArray(Config config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
     const ArrayBackups& backups = config_.backups;
-    if (backups.is_due(why)) return backups.take_backup(context, why, is_readable(context));
+    if (backups.is_due(why))
+      return backups.take_backup(context, why, is_readable(context, troubled_disks(context)));
     if (backups.begin_wake(context, why)) {
       for (const Disk& disk : config_.disks) {
         context.set(disk.has_data, 1);
@@ -47,14 +47,16 @@ class RaidArray final : public Reaction {
       }
     }
     config_.stale.finish_catch_up(context, why);
-    for (const Disk& disk : config_.disks) {
-      if (why.is(disk.rebuild_timer)) finish_rebuild(context, disk);
+    const Disks troubled = troubled_disks(context);
+    for (const Disk* const disk : troubled) {
+      if (why.is(disk->rebuild_timer)) finish_rebuild(context, *disk, troubled);
     }
-    for (const Disk& disk : config_.disks) apply_disk_loss(context, disk);
-    check_for_data_loss(context);
-    if (config_.stale.is_enabled()) update_stale_disks(context, why);
-    backups.is_data_lost(context) ? update_restore(context) : update_rebuilds(context);
-    if (backups.takes_backups()) backups.end_wake(context, is_readable(context));
+    for (const Disk* const disk : troubled) apply_disk_loss(context, *disk);
+    check_for_data_loss(context, troubled);
+    if (config_.stale.is_enabled()) update_stale_disks(context, why, troubled);
+    backups.is_data_lost(context) ? update_restore(context, troubled)
+                                  : update_rebuilds(context, troubled);
+    if (backups.takes_backups()) backups.end_wake(context, is_readable(context, troubled));
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
@@ -67,30 +69,51 @@ class RaidArray final : public Reaction {
   }
 
  private:
-  using Set = std::span<const Disk>;  ///< a mirror or parity set
+  using Disks = boost::container::small_vector<const Disk*, 32>;  ///< in the order of the array
+  using Set = std::span<const Disk* const>;  ///< the troubled disks of a mirror or parity set
 
-  Set set_of(const Disk& disk) const { return sets_[disk.position / config_.layout.set_size]; }
+  bool is_readable(const StateView& state, const Disk& disk) const {
+    return state.variable(disk.has_data) != 0 && state.value(disk.usable) &&
+           !config_.stale.is_stale(state, disk.position);
+  }
+
+  /// Returns the only disks for which there may be something to do.
+  Disks troubled_disks(const StateView& state) const {
+    Disks troubled;
+    for (const Disk& disk : config_.disks) {
+      if (!is_readable(state, disk) ||
+          (disk.can_lose_data_while_up && is_being_destroyed(state, *disk.component)))
+        troubled.push_back(&disk);
+    }
+    return troubled;
+  }
+
+  auto sets_of(const Disks& troubled) const {
+    const auto is_same_set = [size = config_.layout.set_size](const Disk* a, const Disk* b) {
+      return a->position / size == b->position / size;
+    };
+    return Set(troubled.data(), troubled.size()) | std::views::chunk_by(is_same_set);
+  }
 
   static int count_disks_without_data(const StateView& state, Set set) {
-    int count = 0;
-    for (const Disk& disk : set) count += state.variable(disk.has_data) == 0 ? 1 : 0;
-    return count;
+    return static_cast<int>(std::ranges::count_if(
+        set, [&](const Disk* disk) { return state.variable(disk->has_data) == 0; }));
   }
 
   int count_readable_disks(const StateView& state, Set set) const {
-    return static_cast<int>(std::ranges::count_if(set, [&](const Disk& disk) {
-      return state.variable(disk.has_data) != 0 && state.value(disk.usable) &&
-             !config_.stale.is_stale(state, disk.position);
-    }));
+    const auto is_unreadable = [&](const Disk* disk) { return !is_readable(state, *disk); };
+    return static_cast<int>(config_.layout.set_size) -
+           static_cast<int>(std::ranges::count_if(set, is_unreadable));
   }
 
   /// True if the data is not lost, and each set has `count` readable disks.
-  bool has_in_each_set(const StateView& state, int count) const {
+  bool has_in_each_set(const StateView& state, const Disks& troubled, int count) const {
     const auto has_enough = [&](Set set) { return count_readable_disks(state, set) >= count; };
-    return !config_.backups.is_data_lost(state) && std::ranges::all_of(sets_, has_enough);
+    return !config_.backups.is_data_lost(state) &&
+           std::ranges::all_of(sets_of(troubled), has_enough);
   }
-  bool is_readable(const StateView& state) const {
-    return has_in_each_set(state, config_.layout.data_disks());
+  bool is_readable(const StateView& state, const Disks& troubled) const {
+    return has_in_each_set(state, troubled, config_.layout.data_disks());
   }
 
   void apply_disk_loss(ReactionContext& context, const Disk& disk) const {
@@ -100,9 +123,11 @@ class RaidArray final : public Reaction {
     config_.stale.make_current(context, disk.position);
   }
 
-  void finish_rebuild(ReactionContext& context, const Disk& disk) const {
-    const bool without_redundancy =
-        count_disks_without_data(context, set_of(disk)) == config_.layout.tolerated_losses;
+  void finish_rebuild(ReactionContext& context, const Disk& disk, const Disks& troubled) const {
+    const bool without_redundancy = std::ranges::any_of(sets_of(troubled), [&](Set set) {
+      return std::ranges::contains(set, &disk) &&
+             count_disks_without_data(context, set) == config_.layout.tolerated_losses;
+    });
     const double probabilities[] = {config_.read_error_probability,
                                     1.0 - config_.read_error_probability};
     if (without_redundancy && probabilities[0] > 0 && context.choose(probabilities) == 0) {
@@ -112,23 +137,24 @@ class RaidArray final : public Reaction {
     context.set(disk.has_data, 1);
   }
 
-  void check_for_data_loss(ReactionContext& context) const {
+  void check_for_data_loss(ReactionContext& context, const Disks& troubled) const {
     const RaidLayout& layout = config_.layout;
     if (config_.backups.is_data_lost(context)) return;
     boost::container::small_vector<std::uint32_t, 16> stale;  // of the sets that lack recent writes
     double share = 0.0;
-    for (const Set set : sets_) {
+    for (const Set set : sets_of(troubled)) {
       const int empty = count_disks_without_data(context, set);
       if (empty > layout.tolerated_losses) return mark_array_data_lost(context, {});
       if (empty == 0) continue;
-      const auto is_stale = [&](const Disk& d) {
-        return config_.stale.is_stale(context, d.position);
+      const auto is_stale = [&](const Disk* d) {
+        return config_.stale.is_stale(context, d->position);
       };
-      const auto current = std::ssize(set) - empty - std::ranges::count_if(set, is_stale);
+      const auto current =
+          static_cast<int>(layout.set_size) - empty - std::ranges::count_if(set, is_stale);
       if (current >= layout.needed_for_recent_writes) continue;
-      share += 1.0 / static_cast<double>(sets_.size());
-      for (const Disk& disk : set) {
-        if (is_stale(disk)) stale.push_back(disk.position);
+      share += static_cast<double>(layout.set_size) / static_cast<double>(config_.disks.size());
+      for (const Disk* const disk : set) {
+        if (is_stale(disk)) stale.push_back(disk->position);
       }
     }
     if (stale.empty()) return;
@@ -142,50 +168,50 @@ class RaidArray final : public Reaction {
     config_.backups.mark_data_lost(context, lost);
   }
 
-  void update_stale_disks(ReactionContext& context, WakeReason why) const {
+  void update_stale_disks(ReactionContext& context, WakeReason why, const Disks& troubled) const {
     const RaidLayout& layout = config_.layout;
-    for (const Disk& disk : config_.disks) {
-      if (!config_.stale.is_stale(context, disk.position) || !context.value(disk.usable)) continue;
-      config_.stale.catch_up(
-          context, disk.position,
-          count_readable_disks(context, set_of(disk)) >= layout.needed_for_recent_writes);
+    for (const Set set : sets_of(troubled)) {
+      // A disk that catches up at once raises the count only if it is high enough already.
+      const bool has_source = count_readable_disks(context, set) >= layout.needed_for_recent_writes;
+      for (const Disk* const disk : set) {
+        if (config_.stale.is_stale(context, disk->position) && context.value(disk->usable))
+          config_.stale.catch_up(context, disk->position, has_source);
+      }
     }
-    const bool has_enough_disks = has_in_each_set(context, layout.needed_to_write);
-    for (const Disk& disk : config_.disks) {
-      if (!context.value(disk.usable) && context.variable(disk.has_data) != 0)
-        config_.stale.miss_writes(context, why, disk.position, has_enough_disks);
+    const bool has_enough_disks = has_in_each_set(context, troubled, layout.needed_to_write);
+    for (const Disk* const disk : troubled) {
+      if (!context.value(disk->usable) && context.variable(disk->has_data) != 0)
+        config_.stale.miss_writes(context, why, disk->position, has_enough_disks);
     }
   }
 
   /// Starts the restore from backup once all disks are usable, and cancels it if one fails.
-  void update_restore(ReactionContext& context) const {
-    bool all_usable = true;
-    for (const Disk& disk : config_.disks) all_usable = all_usable && context.value(disk.usable);
-    config_.backups.update_restore(context, all_usable);
+  void update_restore(ReactionContext& context, const Disks& troubled) const {
+    const auto is_usable = [&](const Disk* disk) { return context.value(disk->usable); };
+    config_.backups.update_restore(context, std::ranges::all_of(troubled, is_usable));
   }
 
   /// Starts rebuilds of replaced disks. A rebuild pauses while too few disks of its set are
   /// readable. `one_at_a_time` applies to the whole array.
-  void update_rebuilds(ReactionContext& context) const {
-    bool any_rebuilding = false;
-    for (const Disk& disk : config_.disks)
-      any_rebuilding = any_rebuilding || context.is_pending(disk.rebuild_timer);
-    for (const Disk& disk : config_.disks) {
-      if (context.variable(disk.has_data) != 0) continue;
-      const bool is_usable = context.value(disk.usable);
-      if (!context.is_pending(disk.rebuild_timer)) {
-        if (!is_usable || (config_.serial_rebuilds && any_rebuilding)) continue;
-        context.start(disk.rebuild_timer, config_.rebuild_time);
-        any_rebuilding = true;
+  void update_rebuilds(ReactionContext& context, const Disks& troubled) const {
+    bool any_rebuilding = std::ranges::any_of(
+        troubled, [&](const Disk* disk) { return context.is_pending(disk->rebuild_timer); });
+    for (const Set set : sets_of(troubled)) {
+      const bool has_source = count_readable_disks(context, set) >= config_.layout.data_disks();
+      for (const Disk* const disk : set) {
+        if (context.variable(disk->has_data) != 0) continue;
+        const bool is_usable = context.value(disk->usable);
+        if (!context.is_pending(disk->rebuild_timer)) {
+          if (!is_usable || (config_.serial_rebuilds && any_rebuilding)) continue;
+          context.start(disk->rebuild_timer, config_.rebuild_time);
+          any_rebuilding = true;
+        }
+        context.set_speed(disk->rebuild_timer, is_usable && has_source ? 1.0 : 0.0);
       }
-      const bool has_source =
-          count_readable_disks(context, set_of(disk)) >= config_.layout.data_disks();
-      context.set_speed(disk.rebuild_timer, is_usable && has_source ? 1.0 : 0.0);
     }
   }
 
   Config config_;
-  std::vector<Set> sets_;
 };
 
 /// Returns how much a rebuild reads from each disk, and writes. Of unequal sets, the largest
@@ -229,7 +255,8 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs& inputs, const G
     config.disks.push_back({static_cast<std::uint32_t>(config.disks.size()), usable,
                             member.component, model.variable_tested_by(member.has_data),
                             model.add_timer(group.name + "/rebuild/" + member.name(),
-                                            Message("the rebuild of {} finishes", member.name()))});
+                                            Message("the rebuild of {} finishes", member.name())),
+                            can_lose_data_while_up(*member.component)});
     watch_data_loss(watches, *member.component);
     watches.signals.push_back(usable);
   }

@@ -67,6 +67,18 @@ bool is_being_destroyed(const StateView& state, const CompiledComponent& compone
           state.variable(component.has_left_its_data) != 0);
 }
 
+bool can_lose_data_while_up(const CompiledComponent& component) {
+  const auto leaves_it_up = [](const CompiledFailureMode& mode) {
+    return mode.destroys_data && !mode.takes_component_down();
+  };
+  return std::ranges::any_of(component.failure_modes, leaves_it_up) ||
+         component.storage_has_data != kNone<SignalId> ||
+         component.has_left_its_data != kNone<VariableId> ||
+         std::ranges::any_of(component.data_loss_modes, [&](FailureModeId mode) {
+           return !std::ranges::contains(component.failure_modes, mode, &CompiledFailureMode::id);
+         });
+}
+
 void watch_data_loss(WatchList& watches, const CompiledComponent& component) {
   if (component.has_left_its_data != kNone<VariableId>)
     watches.variables.push_back(component.has_left_its_data);

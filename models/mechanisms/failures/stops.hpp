@@ -21,6 +21,8 @@ void watch_crashes(WatchList& watches, const CompiledComponent& component);
 bool is_being_destroyed(const StateView& state, const std::vector<FailureModeId>& data_loss_modes);
 
 bool is_being_destroyed(const StateView& state, const CompiledComponent& component);
+/// False if the component is certain to be unusable while it `is_being_destroyed`.
+bool can_lose_data_while_up(const CompiledComponent& component);
 void watch_data_loss(WatchList& watches, const CompiledComponent& component);
 /// True if a failure can destroy the data of a member.
 bool members_can_lose_data(const CompiledGroup& group);

@@ -61,7 +61,7 @@ class PoolRebuilder final : public Reaction {
       if (why.is(pool_.disks[d].rebuild_timer)) finish_rebuild(context, d, troubled);
     }
     if (backups.is_data_lost(context)) {
-      backups.update_restore(context, usable_bytes_of_reachable_disks(context) > 0);
+      backups.update_restore(context, usable_bytes_of_reachable_disks(context, troubled) > 0);
     } else {
       catch_up(context, troubled);
       for (const std::uint32_t d : troubled) update_stage(context, d);
@@ -126,11 +126,10 @@ class PoolRebuilder final : public Reaction {
 
   /// Returns the only disks for which there may be something to do.
   DiskList troubled_disks(const StateView& state) const {
+    if (!config_.can_lose_data_while_up) return pool_.troubled_disks(state);
     DiskList troubled;
     for (std::uint32_t d = 0; d < pool_.disks.size(); ++d) {
-      const Disk& disk = pool_.disks[d];
-      if (!state.value(disk.serves) || state.variable(disk.stage) != kIn || disk.is_stale(state) ||
-          (config_.can_lose_data_while_up && is_being_destroyed(state, *config_.components[d])))
+      if (pool_.is_troubled(state, d) || is_being_destroyed(state, *config_.components[d]))
         troubled.push_back(d);
     }
     return troubled;
@@ -160,17 +159,18 @@ class PoolRebuilder final : public Reaction {
 
   LostData writes_lost_to_stale_disks(ReactionContext& context, const Selection& lacking) const {
     const PoolLayout& layout = *pool_.layout;
-    const auto is_lacking = [&](std::uint32_t d) { return contains(lacking.matching, d); };
     const auto is_stale = [&](std::uint32_t d) { return pool_.disks[d].is_stale(context); };
     DiskList stale;
     double groups = 0.0;
     for (const std::uint32_t d : lacking.matching) {
       if (!is_stale(d)) continue;
-      layout.for_each_group_on({d}, lacking.matching, lacking.moved, [&](const auto& pieces) {
-        if (std::ranges::count_if(pieces, is_lacking) <= layout.scheme().parity_pieces) return;
+      const auto add_group = [&](const PoolLayout::Pieces& pieces) {
         groups += 1.0 / static_cast<double>(std::ranges::count_if(pieces, is_stale));
         if (!contains(stale, d)) stale.push_back(d);
-      });
+        return false;
+      };
+      layout.any_group_lacking(layout.scheme().parity_pieces + 1, {d}, lacking.matching,
+                               lacking.moved, add_group);
     }
     return {groups / static_cast<double>(layout.group_count()),
             config_.stale.writes_missed_by_all(context, {stale.data(), stale.size()},
@@ -236,9 +236,12 @@ class PoolRebuilder final : public Reaction {
     }
   }
 
-  double usable_bytes_of_reachable_disks(const StateView& state) const {
-    return pool_.layout->usable_bytes(
-        [&](std::uint32_t d) { return state.value(pool_.disks[d].is_reachable); });
+  double usable_bytes_of_reachable_disks(const StateView& state, const DiskList& troubled) const {
+    DiskList unreachable;
+    for (const std::uint32_t d : troubled) {
+      if (!state.value(pool_.disks[d].is_reachable)) unreachable.push_back(d);
+    }
+    return pool_.layout->usable_bytes(unreachable);
   }
 
   /// A restore writes only to the disks that it reaches.
@@ -307,7 +310,7 @@ class PoolRebuilder final : public Reaction {
       return context.variable(pool_.disks[d].stage) == kOut;
     };
     if (std::ranges::none_of(troubled, is_out)) return;
-    const StoragePool::RebuildSpeeds speeds(pool_, context, kOut);
+    const StoragePool::RebuildSpeeds speeds(pool_, context, troubled, kOut);
     for (const std::uint32_t d : troubled) {
       if (is_out(d)) context.set_speed(pool_.disks[d].rebuild_timer, speeds.of(d));
     }
@@ -316,10 +319,9 @@ class PoolRebuilder final : public Reaction {
   void update_fill(ReactionContext& context, const DiskList& troubled) const {
     const double data_bytes = pool_.data_bytes(context);
     if (data_bytes == 0) return;
-    const auto holds_pieces = [&](std::uint32_t d) { return !is_moved(context, d); };
-    const double fill = std::ranges::all_of(troubled, holds_pieces)
-                            ? data_bytes * fill_per_byte_
-                            : pool_.layout->fill_of_fullest_disk(data_bytes, holds_pieces);
+    const DiskList moved = select(context, troubled, [](std::uint32_t) { return false; }).moved;
+    const double fill = moved.empty() ? data_bytes * fill_per_byte_
+                                      : pool_.layout->fill_of_fullest_disk(data_bytes, moved);
     context.set(pool_.is_full, fill > kPoolFull ? 1 : 0);
   }
 
@@ -356,10 +358,7 @@ void add_pool_reaction(CompiledGroup& group, const PolicyInputs& inputs, const G
     disk.rebuild_timer = model.add_timer(group.name + "/rebuild/" + component.name,
                                          Message("the rebuild of {} finishes", component.name));
     config.components.push_back(&component);
-    config.can_lose_data_while_up |=
-        std::ranges::any_of(component.failure_modes, [](const CompiledFailureMode& mode) {
-          return mode.destroys_data && !mode.takes_component_down();
-        });
+    config.can_lose_data_while_up |= can_lose_data_while_up(component);
     watch_data_loss(watches, component);
     watches.signals.push_back(disk.is_reachable);
     watches.add_signal(disk.rack_up);

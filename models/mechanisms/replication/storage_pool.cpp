@@ -57,10 +57,6 @@ SignalId add_serving_signal(const std::string& prefix, const CompiledGroup::Memb
   return model.all_of(prefix + member.name(), inputs);
 }
 
-double largest_disk_bytes(const PoolLayout& layout) {
-  return std::ranges::max(layout.disks(), {}, &PoolLayout::Disk::size_bytes).size_bytes;
-}
-
 }  // namespace
 
 /// The defaults of `min_healthy` are those of Ceph's `min_size`: `osd_pool_default_min_size` for
@@ -83,43 +79,49 @@ double StoragePool::data_bytes(const StateView& state) const {
                                  : static_cast<std::size_t>(state.variable(month))];
 }
 
-PoolLayout::DiskList StoragePool::moved_disks(const StateView& state) const {
-  PoolLayout::DiskList moved;
+PoolLayout::DiskList StoragePool::troubled_disks(const StateView& state) const {
+  PoolLayout::DiskList troubled;
   for (std::uint32_t d = 0; d < disks.size(); ++d) {
-    if (state.variable(disks[d].stage) == kMoved) moved.push_back(d);
+    if (is_troubled(state, d)) troubled.push_back(d);
   }
-  return moved;
+  return troubled;
 }
 
 StoragePool::RebuildSpeeds::RebuildSpeeds(const StoragePool& pool, const StateView& state,
-                                          Stage first_out)
+                                          const PoolLayout::DiskList& troubled, Stage first_out)
     : pool_(pool), state_(state) {
   const PoolLayout& table = *pool.layout;
   const auto stage_of = [&](std::uint32_t d) { return state.variable(pool.disks[d].stage); };
-  const auto is_in_use = [&](std::uint32_t d) { return stage_of(d) < first_out; };
-  has_room_ = table.fill_of_fullest_disk(pool.data_bytes(state), std::cref(is_in_use)) <=
-              kPoolTooFullToRebuild;
+  PoolLayout::DiskList out;
+  for (const std::uint32_t d : troubled) {
+    if (stage_of(d) >= first_out) out.push_back(d);
+  }
+  has_room_ = table.fill_of_fullest_disk(pool.data_bytes(state), out) <= kPoolTooFullToRebuild;
   if (!pool.has_rebuild_rate) return;
 
   struct Domain {
-    double serving_disks = 0.0;
-    bool is_in_use = false;
+    std::size_t disks_in_use;
+    std::size_t serving_disks = disks_in_use;
     bool is_rebuilt = false;
   };
-  boost::container::small_vector<Domain, 128> domains(table.domain_count());
-  double raw_bytes = 0.0;
+  boost::container::small_vector<Domain, 128> domains;
+  for (std::size_t i = 0; i < table.domain_count(); ++i)
+    domains.push_back({table.disk_count_of(i)});
+  double raw_bytes = table.raw_bytes();
   double rebuilds = 0.0;
   double pieces = 0.0;
-  for (std::uint32_t d = 0; d < pool.disks.size(); ++d) {
-    const PoolLayout::Disk& disk = table.disks()[d];
-    largest_bytes_ = std::max(largest_bytes_, disk.size_bytes);
-    if (stage_of(d) == kMoved) continue;
-    raw_bytes += disk.size_bytes;
-    Domain& domain = domains[disk.domain];
-    (is_in_use(d) ? domain.is_in_use : domain.is_rebuilt) = true;
-    if (is_in_use(d)) {
-      domain.serving_disks += state.value(pool.disks[d].serves) ? 1.0 : 0.0;
-    } else if (has_room_ || state.value(pool.disks[d].is_reachable)) {
+  for (const std::uint32_t d : troubled) {
+    Domain& domain = domains[table.disks()[d].domain];
+    const bool is_out = stage_of(d) >= first_out;
+    if (is_out || !state.value(pool.disks[d].serves)) --domain.serving_disks;
+    if (!is_out) continue;
+    --domain.disks_in_use;
+    if (stage_of(d) == kMoved) {
+      raw_bytes -= table.disks()[d].size_bytes;
+      continue;
+    }
+    domain.is_rebuilt = true;
+    if (has_room_ || state.value(pool.disks[d].is_reachable)) {
       rebuilds += 1.0;
       pieces += static_cast<double>(table.piece_count(d));
     }
@@ -127,12 +129,15 @@ StoragePool::RebuildSpeeds::RebuildSpeeds(const StoragePool& pool, const StateVi
   const RedundancyScheme& scheme = table.scheme();
   fill_ = pool.data_bytes(state) * scheme.width() / scheme.data_pieces / raw_bytes;
   // Without a spare domain, a piece can go only to another disk in its own domain.
-  const bool has_spare_domain = std::ranges::count_if(domains, &Domain::is_in_use) > scheme.width();
+  const bool has_spare_domain = std::ranges::count_if(domains, [](const Domain& d) {
+                                  return d.disks_in_use > 0;
+                                }) > scheme.width();
   double sources = 0.0;
   double targets = has_room_ ? 0.0 : rebuilds;
   for (const Domain& domain : domains) {
-    sources += domain.serving_disks;
-    if (has_room_ && (has_spare_domain || domain.is_rebuilt)) targets += domain.serving_disks;
+    const auto serving = static_cast<double>(domain.serving_disks);
+    sources += serving;
+    if (has_room_ && (has_spare_domain || domain.is_rebuilt)) targets += serving;
   }
   // Each byte that is written needs one byte of each data piece to be read.
   const double bandwidth = std::min({targets, pieces, sources / scheme.data_pieces});
@@ -143,7 +148,9 @@ double StoragePool::RebuildSpeeds::of(std::uint32_t disk) const {
   const bool has_target = has_room_ || state_.value(pool_.disks[disk].is_reachable);
   if (!has_target || !state_.value(pool_.is_readable)) return 0.0;
   if (!pool_.has_rebuild_rate) return 1.0;
-  return disks_per_rebuild_ * largest_bytes_ / (fill_ * pool_.layout->disks()[disk].size_bytes);
+  const PoolLayout& layout = *pool_.layout;
+  return disks_per_rebuild_ * layout.largest_disk_bytes() /
+         (fill_ * layout.disks()[disk].size_bytes);
 }
 
 void prepare_storage_pool(CompiledGroup& group, const GroupSpec& spec, ModelBuilder& model) {
@@ -151,7 +158,7 @@ void prepare_storage_pool(CompiledGroup& group, const GroupSpec& spec, ModelBuil
   pool.has_rebuild_rate = spec.rebuild_bytes_per_s.has_value();
   pool.rebuild_time =
       pool.has_rebuild_rate
-          ? deterministic(largest_disk_bytes(*pool.layout) / *spec.rebuild_bytes_per_s)
+          ? deterministic(pool.layout->largest_disk_bytes() / *spec.rebuild_bytes_per_s)
           : *spec.rebuild;
   group.min_healthy = pool.layout->scheme().min_healthy;
   pool.is_data_lost = prepare_array(group, spec, pool.rebuild_time->mean(), model);

@@ -69,21 +69,27 @@ struct StoragePool {
   bool has_rebuild_rate = false;
 
   double data_bytes(const StateView& state) const;
-  PoolLayout::DiskList moved_disks(const StateView& state) const;
+  /// True if the disk does not serve, has missed writes, or is in another stage than kIn.
+  bool is_troubled(const StateView& state, std::uint32_t d) const {
+    const Disk& disk = disks[d];
+    return !state.value(disk.serves) || state.variable(disk.stage) != kIn || disk.is_stale(state);
+  }
+  PoolLayout::DiskList troubled_disks(const StateView& state) const;
 
   /// How fast the disks from the stage `first_out` on would now be rebuilt.
   class RebuildSpeeds {
    public:
-    RebuildSpeeds(const StoragePool& pool, const StateView& state, Stage first_out);
+    /// `troubled` includes all `troubled_disks`.
+    RebuildSpeeds(const StoragePool& pool, const StateView& state,
+                  const PoolLayout::DiskList& troubled, Stage first_out);
     /// Returns the speed of the disk's `rebuild_timer`; 0 while it cannot be rebuilt.
     double of(std::uint32_t disk) const;
 
    private:
     const StoragePool& pool_;
     const StateView& state_;
-    bool has_room_ = false;  ///< the other disks can take the pieces
-    double fill_ = 0.0;      ///< of the disks that hold pieces
-    double largest_bytes_ = 0.0;
+    bool has_room_ = false;           ///< the other disks can take the pieces
+    double fill_ = 0.0;               ///< of the disks that hold pieces
     double disks_per_rebuild_ = 1.0;  ///< the bandwidth of one rebuild, in disks
   };
 };

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/hash.hpp"
 #include "models/compiled/pool_layout.hpp"
 #include "tests/models/campaigns.hpp"
 
@@ -229,6 +230,42 @@ TEST(PoolLayout, SpreadsPiecesOverDomainsInProportionToTheSizeOfTheDisks) {
     for (const std::uint32_t disk : layout.pieces_of(g)) on_large_disks += disk >= 60 ? 1.0 : 0.0;
   }
   EXPECT_NEAR(on_large_disks / (3 * 4096), 0.75, 0.02);
+}
+
+TEST(PoolLayout, FindsTheGroupsThatLackPiecesAsAScanOfAllGroupsDoes) {
+  std::vector<PoolLayout::Disk> disks(40);
+  for (std::uint32_t d = 0; d < disks.size(); ++d) disks[d].domain = d % 8;
+  const PoolLayout layout(disks, {3, 2, 4}, 128);
+  int found_count = 0;
+  for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+    PoolLayout::DiskList missing;
+    PoolLayout::DiskList moved;
+    PoolLayout::DiskList wanted;
+    for (std::uint32_t d = 0; d < disks.size(); ++d) {
+      const std::uint64_t draw = d % 8 == seed % 16 ? seed % 3 : hash_mix(hash_mix(seed), d) % 14;
+      if (draw == 0) wanted.push_back(d);
+      if (draw < 2) missing.push_back(d);
+      if (draw == 2 && seed % 4 != 0) moved.push_back(d);
+    }
+    const int count = 1 + static_cast<int>(seed % 5) % 3;
+    std::multiset<PoolLayout::Pieces> expected;
+    for (std::size_t group = 0; group < layout.group_count(); ++group) {
+      const PoolLayout::Pieces pieces = layout.pieces_of(group, moved);
+      const auto count_on = [&](const PoolLayout::DiskList& list) {
+        return std::ranges::count_if(pieces,
+                                     [&](auto d) { return std::ranges::contains(list, d); });
+      };
+      if (count_on(missing) >= count && count_on(wanted) > 0) expected.insert(pieces);
+    }
+    std::multiset<PoolLayout::Pieces> found;
+    layout.any_group_lacking(count, wanted, missing, moved, [&](const PoolLayout::Pieces& pieces) {
+      found.insert(pieces);
+      return false;
+    });
+    EXPECT_TRUE(found == expected) << "seed " << seed;
+    found_count += found.empty() ? 0 : 1;
+  }
+  EXPECT_GT(found_count, 200);
 }
 
 }  // namespace

@@ -143,8 +143,9 @@ Fill fill_of_storage(const Topology& topology, const DataOnStorage& data,
   const auto use_without = [&](const LostParts& lost, double months) {
     const double bytes = data.bytes_on(storage, months);
     if (pool == nullptr) return Fill::Use{bytes, usable_bytes_of(topology, storage)};
-    const auto is_left = [&](std::uint32_t d) { return !lost.contains(d); };
-    return Fill::Use{bytes, pool->usable_bytes(is_left), pool->imbalance(is_left)};
+    PoolLayout::DiskList unused;
+    for (const std::size_t d : lost) unused.push_back(static_cast<std::uint32_t>(d));
+    return Fill::Use{bytes, pool->usable_bytes(unused), pool->imbalance(unused)};
   };
   add_uses(topology, failures, fill.components.size(), use_without, fill);
   std::vector<LostParts> disks_by_host;

@@ -16,24 +16,23 @@ void keep_most_impaired_placement_group(const CompiledGroup& group, const StateV
   const auto element_of = [&](std::uint32_t disk) {
     return static_cast<std::uint32_t>(group.members[disk].component->id);
   };
-  const auto is_impaired = [&](std::uint32_t disk) { return contains(elements, element_of(disk)); };
+  const StoragePool& pool = *group.pool;
   PoolLayout::DiskList moved;
-  for (const std::uint32_t disk : state != nullptr ? group.pool->moved_disks(*state) : moved) {
-    if (state->variable(group.pool->disks[disk].was_in_loss) == 0) moved.push_back(disk);
-  }
   PoolLayout::DiskList impaired;
-  PoolLayout::Pieces kept;
-  std::ptrdiff_t most = 0;
-  for (std::uint32_t disk = 0; disk < group.members.size(); ++disk) {
-    if (is_impaired(disk)) impaired.push_back(disk);
+  for (std::uint32_t d = 0; d < pool.disks.size(); ++d) {
+    if (state != nullptr && state->variable(pool.disks[d].stage) == StoragePool::kMoved &&
+        state->variable(pool.disks[d].was_in_loss) == 0)
+      moved.push_back(d);
+    if (contains(elements, element_of(d))) impaired.push_back(d);
   }
-  const auto keep_if_worse = [&](const PoolLayout::Pieces& pieces) {
-    if (const auto count = std::ranges::count_if(pieces, is_impaired); count > most) {
-      most = count;
-      kept = pieces;
-    }
+  PoolLayout::Pieces kept;
+  const auto keep = [&](const PoolLayout::Pieces& pieces) {
+    kept = pieces;
+    return true;
   };
-  group.pool->layout->for_each_group_on(impaired, impaired, moved, std::cref(keep_if_worse));
+  for (int count = std::min(pool.layout->count_domains(impaired), pool.layout->scheme().width());
+       count > 0 && kept.empty(); --count)
+    pool.layout->any_group_lacking(count, impaired, impaired, moved, keep);
   for (const std::uint32_t disk : impaired) {
     if (!contains(kept, disk)) std::erase(elements, element_of(disk));
   }

@@ -353,7 +353,7 @@ std::optional<double> FailureForcer::exposure_of_pool_disk_s(std::uint32_t eleme
     if (disks == risk.disks_by_carrier.end() || disks->second.size() != 1) continue;
     const std::uint32_t disk = disks->second.front();
     if (branch_simulator_.variable(risk.pool->disks[disk].has_data) == 0)
-      return time_until_rebuilt_s(*risk.pool, disk, model_, branch_simulator_);
+      return RebuildForecast(*risk.pool, model_, branch_simulator_).time_until_rebuilt_s(disk);
   }
   return std::nullopt;
 }

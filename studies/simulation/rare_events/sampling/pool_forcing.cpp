@@ -6,23 +6,23 @@
 
 namespace nines {
 
-std::optional<double> time_until_rebuilt_s(const StoragePool& pool, std::uint32_t disk,
-                                           const Model& model, const Simulator& simulator) {
-  const State& state = simulator.current_state();
+std::optional<double> RebuildForecast::time_until_rebuilt_s(std::uint32_t disk) {
+  const State& state = simulator_.current_state();
   const auto remaining_s = [&](TimerId timer) {
-    const std::size_t event = index(model.event_source(timer));
+    const std::size_t event = index(model_.event_source(timer));
     return fire_time_s(state.scheduled_events[event], state.clock_speeds[event]) - state.now_s;
   };
-  const StoragePool::Disk& d = pool.disks[disk];
+  const StoragePool::Disk& d = pool_.disks[disk];
   double time_s = kNever;
-  if (simulator.is_pending(d.rebuild_timer)) {
+  if (simulator_.is_pending(d.rebuild_timer)) {
     time_s = remaining_s(d.rebuild_timer);
-  } else if (simulator.is_pending(d.eviction_timer)) {
+  } else if (simulator_.is_pending(d.eviction_timer)) {
     constexpr double kLongRebuildQuantile = 0.9;
-    const double speed = StoragePool::RebuildSpeeds(pool, simulator, StoragePool::kDown).of(disk);
-    if (speed > 0) {
-      time_s =
-          remaining_s(d.eviction_timer) + pool.rebuild_time->quantile(kLongRebuildQuantile) / speed;
+    if (!speeds_)
+      speeds_.emplace(pool_, simulator_, pool_.troubled_disks(simulator_), StoragePool::kDown);
+    if (const double speed = speeds_->of(disk); speed > 0) {
+      time_s = remaining_s(d.eviction_timer) +
+               pool_.rebuild_time->quantile(kLongRebuildQuantile) / speed;
     }
   }
   return time_s < kNever ? std::optional(time_s) : std::nullopt;
@@ -35,6 +35,7 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
                                               const RemainingTime& remaining_s) {
   const StoragePool& pool = *risk.pool;
   const bool counts_stale_disks = risk.sets.filter == FailureSets::ModeFilter::all;
+  RebuildForecast forecast(pool, model, state);
   PoolLayout::DiskList gone_disks;
   gone_for_s_.assign(pool.disks.size(), 0.0);
   for (std::uint32_t d = 0; d < pool.disks.size(); ++d) {
@@ -46,55 +47,51 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
     for (const std::uint32_t element : risk.carriers_by_disk[d])
       gone_for_s_[d] = std::max(gone_for_s_[d], remaining_s(element));
     const std::optional<double> rebuilt_s =
-        gone_for_s_[d] > 0 ? time_until_rebuilt_s(pool, d, model, state) : std::nullopt;
+        gone_for_s_[d] > 0 ? forecast.time_until_rebuilt_s(d) : std::nullopt;
     if (rebuilt_s) gone_for_s_[d] = has_data ? std::min(gone_for_s_[d], *rebuilt_s) : *rebuilt_s;
     if (gone_for_s_[d] > 0) gone_disks.push_back(d);
   }
-  closest_.failures_needed = risk.sets.size();
-  closest_.window_s = 0.0;
-  closest_.candidates.clear();
-  step_count_ += pool.disks.size() * (1 + gone_disks.size());
-  const auto visit = [&](const PoolLayout::Pieces& pieces) {
-    std::size_t gone = 0;
-    double window_s = kNever;
-    bool has_required = !required;
-    for (const std::uint32_t d : pieces) {
-      if (!(gone_for_s_[d] > 0)) continue;
-      ++gone;
-      window_s = std::min(window_s, gone_for_s_[d]);
-      has_required = has_required || contains(risk.carriers_by_disk[d], *required);
-    }
-    step_count_ += pieces.size();
-    const std::size_t needed = risk.sets.size() - std::min(gone, risk.sets.size());
-    if (!has_required || needed > closest_.failures_needed) return;
-    if (needed < closest_.failures_needed) {
-      for (const Closest::Candidate& c : closest_.candidates) group_counts_[c.element] = 0;
-      closest_.failures_needed = needed;
-      closest_.window_s = 0.0;
-      closest_.candidates.clear();
-    }
-    closest_.window_s = std::max(closest_.window_s, window_s);
-    if (needed > 0) count_candidates(risk, pieces);
-  };
   PoolLayout::DiskList of_cause;
   for (const std::uint32_t d : risk.disks_by_carrier.at(cause)) {
     if (gone_for_s_[d] > 0) of_cause.push_back(d);
   }
-  // Following the few pieces that have moved would take most of the time.
-  pool.layout->for_each_group_on(of_cause, gone_disks, {}, std::cref(visit));
+  const auto is_required = [&](std::uint32_t d) {
+    return gone_for_s_[d] > 0 && contains(risk.carriers_by_disk[d], *required);
+  };
+  const auto add_if_required = [&](const PoolLayout::Pieces& pieces) {
+    step_count_ += pieces.size();
+    if (!required || std::ranges::any_of(pieces, is_required)) add_group(risk, pieces);
+    return false;
+  };
+  closest_.window_s = 0.0;
+  closest_.candidates.clear();
+  constexpr std::uint64_t kStepsPerSearch = 100;  // about the placement groups on one disk
+  const int size = static_cast<int>(risk.sets.size());
+  for (int gone = std::min(size, pool.layout->count_domains(gone_disks)); gone >= 0; --gone) {
+    closest_.failures_needed = static_cast<std::size_t>(size - gone);
+    step_count_ += pool.disks.size() + kStepsPerSearch;
+    // Following the few pieces that have moved would take most of the time.
+    if (gone > 0)
+      pool.layout->any_group_lacking(gone, of_cause, gone_disks, {}, std::cref(add_if_required));
+    if (closest_.window_s > 0) break;
+  }
   closest_.must_destroy_data = closest_.failures_needed <= risk.destroyed_pieces;
   weigh_candidates(risk);
   return closest_;
 }
 
-void PoolScanner::count_candidates(const FailureSets::PoolRisk& risk,
-                                   const PoolLayout::Pieces& pieces) {
+void PoolScanner::add_group(const FailureSets::PoolRisk& risk, const PoolLayout::Pieces& pieces) {
+  double window_s = kNever;
   for (const std::uint32_t d : pieces) {
-    if (gone_for_s_[d] > 0) continue;
-    for (const std::uint32_t element : risk.carriers_by_disk[d]) {
-      if (group_counts_[element]++ == 0) closest_.candidates.push_back({element});
+    if (gone_for_s_[d] > 0) {
+      window_s = std::min(window_s, gone_for_s_[d]);
+    } else if (closest_.failures_needed > 0) {
+      for (const std::uint32_t element : risk.carriers_by_disk[d]) {
+        if (group_counts_[element]++ == 0) closest_.candidates.push_back({element});
+      }
     }
   }
+  closest_.window_s = std::max(closest_.window_s, window_s);
 }
 
 /// In a small pool, many placement groups have the same disks, so the share is at most 1.

@@ -40,7 +40,7 @@ class PoolScanner {
   std::uint64_t step_count() const { return step_count_; }
 
  private:
-  void count_candidates(const FailureSets::PoolRisk& risk, const PoolLayout::Pieces& pieces);
+  void add_group(const FailureSets::PoolRisk& risk, const PoolLayout::Pieces& pieces);
   void weigh_candidates(const FailureSets::PoolRisk& risk);
 
   Closest closest_;
@@ -49,9 +49,21 @@ class PoolScanner {
   std::uint64_t step_count_ = 0;
 };
 
-/// Returns the time until the pieces of `disk` are probably rebuilt, or nullopt if none is missing
-/// or nothing rebuilds them. It may depend on the timers of the pool, but on no time to failure.
-std::optional<double> time_until_rebuilt_s(const StoragePool& pool, std::uint32_t disk,
-                                           const Model& model, const Simulator& simulator);
+/// Predicts when the missing pieces of a pool are rebuilt, in one state of a simulator. The result
+/// may depend on the timers of the pool, but on no time to failure.
+class RebuildForecast {
+ public:
+  RebuildForecast(const StoragePool& pool, const Model& model, const Simulator& simulator)
+      : pool_(pool), model_(model), simulator_(simulator) {}
+
+  /// Returns nullopt if no piece of `disk` is missing, or if nothing rebuilds them.
+  std::optional<double> time_until_rebuilt_s(std::uint32_t disk);
+
+ private:
+  const StoragePool& pool_;
+  const Model& model_;
+  const Simulator& simulator_;
+  std::optional<StoragePool::RebuildSpeeds> speeds_;  ///< once all waiting disks are evicted
+};
 
 }  // namespace nines
