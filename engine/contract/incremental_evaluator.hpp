@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -58,6 +59,17 @@ class IncrementalEvaluator {
   /// all inputs in the first call. `outputs` still holds the results of the previous call.
   virtual void update(const std::uint64_t* input_bits,
                       std::span<const std::uint32_t> changed_inputs, FunctionOutputs& outputs) = 0;
+
+  /// Returns the inputs that decide one boolean output and the numbers that belong to it, as for
+  /// one shard of many. Returns nullopt if they may be all inputs.
+  virtual std::optional<std::vector<std::uint32_t>> inputs_of(std::size_t /*output*/) const {
+    return std::nullopt;
+  }
+  /// Like `update`, for an output that has `inputs_of`. The others may be wrong until `update`.
+  virtual void update_one(std::size_t /*output*/, const std::uint64_t* input_bits,
+                          std::span<const std::uint32_t> changed_inputs, FunctionOutputs& outputs) {
+    update(input_bits, changed_inputs, outputs);
+  }
 };
 
 }  // namespace nines

@@ -36,12 +36,11 @@ SignalFunctionCache::SignalFunctionCache(const SignalFunction& function)
                   IndexSet(input_word_count_)});
 }
 
-SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
+std::span<const std::uint32_t> SignalFunctionCache::take_changed_inputs() {
   std::vector<std::uint64_t>& evaluated = incremental_->evaluated_bits;
   std::vector<std::uint32_t>& changed = incremental_->changed_inputs;
   changed.clear();
-  const bool is_first_call = evaluated.empty();
-  if (is_first_call) {
+  if (evaluated.empty()) {
     evaluated = input_bits_;
     changed.resize(function_.inputs.size());
     std::iota(changed.begin(), changed.end(), 0U);
@@ -62,9 +61,24 @@ SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
   if (touched.indices().size() > 1) std::ranges::sort(changed);
   touched.clear();
   DCHECK(evaluated == input_bits_, "an input of {} was changed unnoticed", function_.name);
+  return changed;
+}
+
+SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
+  const std::span<const std::uint32_t> changed = take_changed_inputs();
   FunctionOutputs& outputs = incremental_->outputs;
-  if (is_first_call || !changed.empty())
+  if (!std::exchange(incremental_->is_complete, true) || !changed.empty())
     incremental_->evaluator->update(input_bits_.data(), changed, outputs);
+  return {outputs.bits(), outputs.numbers()};
+}
+
+SignalFunctionCache::Result SignalFunctionCache::look_up_one(std::size_t output) {
+  if (incremental_->evaluated_bits.empty()) return evaluate_incrementally();
+  const std::span<const std::uint32_t> changed = take_changed_inputs();
+  FunctionOutputs& outputs = incremental_->outputs;
+  if (!changed.empty()) incremental_->is_complete = false;
+  if (!incremental_->is_complete)
+    incremental_->evaluator->update_one(output, input_bits_.data(), changed, outputs);
   return {outputs.bits(), outputs.numbers()};
 }
 

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <optional>
+#include <span>
 #include <vector>
 
 #include "engine/contract/model.hpp"
@@ -40,6 +42,12 @@ class SignalFunctionCache {
   }
   /// Returns the function's outputs for the current `input_bits()`. Valid until the next call.
   Result look_up();
+  /// See `IncrementalEvaluator::inputs_of`.
+  std::optional<std::vector<std::uint32_t>> inputs_of(std::size_t output) const {
+    return incremental_ ? incremental_->evaluator->inputs_of(output) : std::nullopt;
+  }
+  /// Like `look_up`, but only `output`, which has `inputs_of`, is certain to be right.
+  Result look_up_one(std::size_t output);
   /// Returns the outputs of the function's incremental evaluator, or null if it has none.
   FunctionOutputs* incremental_outputs() { return incremental_ ? &incremental_->outputs : nullptr; }
 
@@ -49,12 +57,14 @@ class SignalFunctionCache {
     FunctionOutputs outputs;
     IndexSet touched_words;  ///< of the input bits, since the last evaluation
     bool are_all_words_touched = false;
+    bool is_complete = false;                        ///< all outputs follow from `evaluated_bits`
     std::vector<std::uint64_t> evaluated_bits = {};  ///< empty before the first evaluation
     std::vector<std::uint32_t> changed_inputs = {};
   };
 
   static constexpr std::uint64_t kGoldenRatio = 0x9E3779B97F4A7C15U;
 
+  std::span<const std::uint32_t> take_changed_inputs();
   Result evaluate_incrementally();
   Result look_up_in_table();
   std::size_t entry_of_hash(std::uint64_t hash) const {

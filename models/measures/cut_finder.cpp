@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 #include <utility>
 
 namespace nines {
@@ -46,6 +47,8 @@ struct CutFinder::ServiceInputs {
   std::size_t phase_subscription = 0;
   std::size_t leaf_subscription = 0;
   FoundCutSets found = {};  ///< the last result of `current_cut_sets`
+  CutSet last_cut = {};     ///< the last result of `minimal_cut`
+  std::vector<std::uint32_t> key_of_last_cut = {};
 
   // Filled on first use, for single points of failure.
   ComponentBitset may_fail = ComponentBitset();
@@ -122,7 +125,7 @@ CutFinder::ServiceInputs& CutFinder::updated_inputs(std::size_t service, const S
 void CutFinder::watch_leaves(ServiceInputs& inputs, const StateView& state) {
   if (inputs.leaves != nullptr) return;
   inputs.leaves = &input_lists_.leaves_of(inputs.service, inputs.availability.signal);
-  inputs.availability.functions = &inputs.leaves->functions;
+  inputs.availability.cone = &inputs.leaves->cone;
   inputs.leaf_subscription =
       actual_signals_.add_subscription(inputs.leaves->list, inputs.service_index);
   actual_signals_.complete(inputs.leaves->list, state);
@@ -161,18 +164,28 @@ CutSet CutFinder::down_components(std::size_t service, const StateView& state) {
   return down;
 }
 
-void CutFinder::assume_healthy(std::uint32_t component, bool healthy) {
-  const auto assume = [&](SignalId signal) {
-    healthy ? what_if_.assume(signal, true) : what_if_.withdraw_assumption(signal);
-  };
+template <class Visit>
+void CutFinder::for_each_health_signal(std::uint32_t component, const Visit& visit) const {
   const Component& compiled = model_.components[component];
-  assume(compiled.up_signal);
+  visit(compiled.up_signal);
   for (std::uint32_t m = compiled.first_mode; m < compiled.first_mode + compiled.mode_count; ++m) {
     const SignalId signal = model_.failure_modes[m].not_failed_signal;
-    if (signal != kNone<SignalId>) assume(signal);
+    if (signal != kNone<SignalId>) visit(signal);
   }
   if (!data_complete_signals_.empty())
-    std::ranges::for_each(data_complete_signals_[component], assume);
+    std::ranges::for_each(data_complete_signals_[component], visit);
+}
+
+void CutFinder::assume_healthy(std::uint32_t component, bool healthy) {
+  for_each_health_signal(component, [&](SignalId signal) {
+    healthy ? what_if_.assume(signal, true) : what_if_.withdraw_assumption(signal);
+  });
+}
+
+bool CutFinder::is_healthy_in(std::uint32_t component, const StateView& state) const {
+  bool is_healthy = true;
+  for_each_health_signal(component, [&](SignalId signal) { is_healthy &= state.value(signal); });
+  return is_healthy;
 }
 
 // ---- Cut sets ----
@@ -195,12 +208,16 @@ const CutSetList& CutFinder::current_cut_sets(std::size_t service, const StateVi
   return inputs.found.cut_sets;
 }
 
+bool CutFinder::append_state_key(const ServiceInputs& inputs, std::size_t max_size) {
+  return std::ranges::all_of(
+      std::array{inputs.leaves->list, inputs.phases.list, inputs.components.list},
+      [&](std::size_t list) { return actual_signals_.abnormal(list).append_key(key_, max_size); });
+}
+
 void CutFinder::find_or_look_up_cut_sets(ServiceInputs& inputs, const StateView& state) {
   key_.clear();
   key_.push_back(static_cast<std::uint32_t>(inputs.service_index));
-  bool has_key = true;
-  for (const std::size_t list : {inputs.leaves->list, inputs.phases.list, inputs.components.list})
-    has_key = has_key && actual_signals_.abnormal(list).append_key(key_, kMaxCutSetKeySize);
+  const bool has_key = append_state_key(inputs, kMaxCutSetKeySize);
   if (const FoundCutSets* const cached = has_key ? cut_set_cache_.find(key_) : nullptr) {
     inputs.found = *cached;
     return;
@@ -246,8 +263,25 @@ std::vector<CutSet> CutFinder::minimal_cuts(std::size_t service, const CutSet& d
 }
 
 CutSet CutFinder::minimal_cut(std::size_t service, const CutSet& down, const StateView& state) {
+  ServiceInputs& inputs = updated_inputs(service, state);
   CutSet cut;
-  find_minimal_cut(updated_inputs(service, state), down, state, cut);
+  if (is_available_in_fact(inputs)) {
+    find_minimal_cut(inputs, down, state, cut);
+    return cut;
+  }
+  // While many services are down, most events concern only one of them.
+  watch_leaves(inputs, state);
+  key_.assign(1, down.empty() ? 0 : 1);
+  append_state_key(inputs, PositionSet::kEnd);
+  std::ranges::copy_if(down, std::back_inserter(key_),
+                       [&](std::uint32_t component) { return !is_healthy_in(component, state); });
+  if (key_ == inputs.key_of_last_cut) return inputs.last_cut;
+  has_read_served_load_ = false;
+  find_minimal_cut(inputs, down, state, cut);
+  if (!has_read_served_load_) {
+    inputs.key_of_last_cut = key_;
+    inputs.last_cut = cut;
+  }
   return cut;
 }
 
@@ -287,7 +321,7 @@ void CutFinder::find_minimal_cut(ServiceInputs& inputs, const CutSet& down, cons
   }
   if (!waits_only) {
     ++minimisation_count_;
-    minimise_down_set(inputs, down, cut);
+    minimise_down_set(down, cut);
     add_members_in_maintenance(inputs, cut);
     if (cut.empty()) explain_by_non_running_members(inputs, down, state, cut);
   }
@@ -309,10 +343,10 @@ void CutFinder::find_minimal_cut(ServiceInputs& inputs, const CutSet& down, cons
 }
 
 /// Assumes each component healthy in turn, and appends those that must stay down for the outage.
-void CutFinder::minimise_down_set(const ServiceInputs& inputs, const CutSet& down, CutSet& cut) {
+void CutFinder::minimise_down_set(const CutSet& down, CutSet& cut) {
   for (const std::uint32_t component : down) {
     assume_healthy(component, true);
-    if (!what_if_.evaluate(inputs.availability)) continue;
+    if (!what_if_.evaluate()) continue;
     assume_healthy(component, false);
     cut.push_back(component);
   }
@@ -331,7 +365,7 @@ void CutFinder::add_members_in_maintenance(const ServiceInputs& inputs, CutSet& 
     if (phases[i].is_resync) has_read_phases_ = true;
     if (!phase.is_member_absence || (is_restoring && phases[i].is_resync)) continue;
     what_if_.assume(phase.signal, true);
-    if (!what_if_.evaluate(inputs.availability)) continue;
+    if (!what_if_.evaluate()) continue;
     what_if_.withdraw_assumption(phase.signal);
     cut.push_back(kFirstPhaseElement + static_cast<std::uint32_t>(i));
   }
@@ -341,8 +375,7 @@ void CutFinder::add_members_in_maintenance(const ServiceInputs& inputs, CutSet& 
     const CompiledService::Phase& phase = inputs.service.downtime_phases[i];
     if (phase.cause.phase != DowntimePhase::rebuild) continue;
     what_if_.assume(phase.signal, true);
-    if (what_if_.evaluate(inputs.availability))
-      return cut.push_back(kFirstPhaseElement + phases[i].first_with_cause);
+    if (what_if_.evaluate()) return cut.push_back(kFirstPhaseElement + phases[i].first_with_cause);
   }
 }
 
@@ -375,8 +408,8 @@ void CutFinder::explain_by_non_running_members(const ServiceInputs& inputs, cons
     if (!cut.empty() || inputs.leaves->movable_members.empty()) return;
     what_if_.reset(inputs.availability);
     if (!assume_missing_members_running(inputs, reason)) continue;
-    if (!what_if_.evaluate(inputs.availability)) {
-      minimise_down_set(inputs, down, cut);
+    if (!what_if_.evaluate()) {
+      minimise_down_set(down, cut);
     } else if (reason == NotRunningReason::without_host) {
       cut.push_back(kNoHost);
     } else {
@@ -393,15 +426,14 @@ bool CutFinder::is_in_minimal_cut(std::size_t service, const CutSet& down, std::
   ServiceInputs& inputs = updated_inputs(service, state);
   if (is_available_in_fact(inputs)) return false;
   watch_leaves(inputs, state);
-  const WhatIfSignals::Target& availability = inputs.availability;
-  if (what_if_.reset(availability)) return false;
+  if (what_if_.reset(inputs.availability)) return false;
   for (const std::uint32_t other : down) {
     if (other == component) continue;
     assume_healthy(other, true);
-    if (what_if_.evaluate(availability)) assume_healthy(other, false);
+    if (what_if_.evaluate()) assume_healthy(other, false);
   }
   assume_healthy(component, true);
-  return what_if_.evaluate(availability);
+  return what_if_.evaluate();
 }
 
 bool CutFinder::causes_failed_requests(std::size_t service, std::uint32_t component,
@@ -416,7 +448,7 @@ bool CutFinder::causes_failed_requests(std::size_t service, std::uint32_t compon
   what_if_.reset(inputs.availability);
   const double before = served();
   assume_healthy(component, true);
-  what_if_.evaluate(inputs.availability);
+  what_if_.evaluate();
   return served() > before;
 }
 
@@ -428,7 +460,7 @@ double CutFinder::failed_share_if_healthy(std::size_t service, const StateView& 
   append_down_components(inputs, down_);
   for (const std::uint32_t component : down_) assume_healthy(component, true);
   assume_missing_members_running(inputs, NotRunningReason::without_host);
-  what_if_.evaluate(inputs.availability);
+  what_if_.evaluate();
   const auto number = [&](std::uint32_t offset) {
     return what_if_.numeric_output(inputs.service.metrics_source,
                                    inputs.service.metrics_offset + offset);
@@ -509,7 +541,7 @@ CutSet CutFinder::current_single_points_of_failure(std::size_t service, const St
 
 bool CutFinder::survives_failure_of(const ServiceInputs& inputs, std::size_t position) {
   what_if_.assume(model_.components[index(inputs.components.ids[position])].up_signal, false);
-  return what_if_.evaluate(inputs.availability);
+  return what_if_.evaluate();
 }
 
 /// Returns a minimal subset of `up` that keeps the service up, dropping `preferred` members first.

@@ -132,6 +132,11 @@ class CutFinder {
   void find_current_cut_sets(ServiceInputs& inputs, const StateView& state);
   void append_non_failure_key(ServiceInputs& inputs, std::vector<std::uint32_t>& key) const;
   void append_down_components(const ServiceInputs& inputs, CutSet& down) const;
+  /// Appends the abnormal inputs to `key_`. Returns false if it would get longer than `max_size`.
+  bool append_state_key(const ServiceInputs& inputs, std::size_t max_size);
+  template <class Visit>
+  void for_each_health_signal(std::uint32_t component, const Visit& visit) const;
+  bool is_healthy_in(std::uint32_t component, const StateView& state) const;
   /// Assumes `component` healthy, or restores its real state.
   void assume_healthy(std::uint32_t component, bool healthy);
 
@@ -139,7 +144,7 @@ class CutFinder {
                          CutSetList& cuts);
   void find_minimal_cut(ServiceInputs& inputs, const CutSet& down, const StateView& state,
                         CutSet& cut);
-  void minimise_down_set(const ServiceInputs& inputs, const CutSet& down, CutSet& cut);
+  void minimise_down_set(const CutSet& down, CutSet& cut);
   void add_members_in_maintenance(const ServiceInputs& inputs, CutSet& cut);
   /// Assumes that the members missing for `reason` are running. Returns false if there are none.
   bool assume_missing_members_running(const ServiceInputs& inputs, NotRunningReason reason);

@@ -77,14 +77,10 @@ const WatchedComponents& CutSetInputs::components_of(const CompiledService& serv
 
 const WatchedLeaves& CutSetInputs::leaves_of(const CompiledService& service,
                                              SignalId availability) {
-  const Signal& signal = model_.signals[index(availability)];
-  const auto [it, is_new] =
-      leaves_.try_emplace(signal.kind == Signal::Kind::signal_function
-                              ? model_.signal_functions[signal.producer_index].outputs.front()
-                              : availability);
+  const auto [it, is_new] = leaves_.try_emplace(what_if_.representative_of(availability));
   WatchedLeaves& result = it->second;
   if (!is_new) return result;
-  result.functions = what_if_.find_inputs(availability, result.signals);
+  result.cone = what_if_.find_inputs(availability, result.signals);
   if (service.hosted_or_scaled_components && !service.hosted_or_scaled_components->empty())
     add_movable_members(*service.hosted_or_scaled_components, result);
   std::erase_if(result.signals, [&](SignalId leaf) { return what_if_.is_fixed(leaf); });

@@ -40,7 +40,7 @@ struct WatchedComponents {
 struct WatchedLeaves {
   std::size_t list = 0;
   std::vector<SignalId> signals;
-  WhatIfSignals::FunctionSet functions;  ///< the signal functions between leaves and availability
+  WhatIfSignals::Cone cone;
   /// The hosted or scaled components that availability depends on.
   std::vector<const CompiledComponent*> movable_members;
 };
@@ -61,7 +61,7 @@ class CutSetInputs {
   WhatIfSignals& what_if_;
   std::map<const CompiledService::Phase*, WatchedPhases> phases_;
   std::map<std::vector<ComponentId>, WatchedComponents> components_;
-  /// By the first output of the signal function that computes availability, or else by that signal.
+  /// By `WhatIfSignals::representative_of` the availability.
   std::map<SignalId, WatchedLeaves> leaves_;
 };
 

@@ -1,10 +1,12 @@
 // WhatIfSignals: re-evaluates gates and signal functions after assumptions about a few leaf signals
-// (those of components, failure modes and state variables). Only the affected signals are computed.
+// (those of components, failure modes and state variables). It computes only the affected
+// signals that the question depends on, so a question about one service or shard of many is cheap.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -16,15 +18,22 @@ namespace nines {
 
 class WhatIfSignals {
  public:
-  struct FunctionMask {
-    std::size_t word;  ///< the functions from 64 * word on
+  struct Mask {
+    std::size_t word;  ///< the indices from 64 * word on
     std::uint64_t bits;
   };
-  using FunctionSet = std::vector<FunctionMask>;  ///< in ascending order
+  using SparseSet = std::vector<Mask>;  ///< in ascending order
+  /// Everything between some signals and their leaves.
+  struct Cone {
+    SparseSet gates;
+    SparseSet functions;
+    /// Set if the cone is that of one output of its last function, and lacks its other inputs.
+    std::optional<std::size_t> only_output;
+  };
   /// A signal to evaluate, and the result of `find_inputs` for it.
   struct Target {
     SignalId signal = kNone<SignalId>;
-    const FunctionSet* functions = nullptr;
+    const Cone* cone = nullptr;
   };
 
   /// `actual` supplies the leaves' values. It must watch all leaves of the targets.
@@ -33,19 +42,20 @@ class WhatIfSignals {
   /// Makes a leaf true whatever its actual value, so that it need not be watched. Call this first.
   void fix_as_true(SignalId leaf) { flags_[index(leaf)] |= kIsFixed; }
   bool is_fixed(SignalId leaf) const { return (flags_[index(leaf)] & kIsFixed) != 0; }
-  /// Returns the signal functions that `signal` depends on, and appends its leaves to `leaves`.
-  FunctionSet find_inputs(SignalId signal, std::vector<SignalId>& leaves);
+  /// Returns a signal that has the same result of `find_inputs`: the same one for all of them.
+  SignalId representative_of(SignalId signal);
+  /// Returns what `signal` depends on, and appends its leaves to `leaves`.
+  Cone find_inputs(SignalId signal, std::vector<SignalId>& leaves);
 
   /// Withdraws all assumptions, takes over the actual values, and returns the value of `target`.
   bool reset(const Target& target);
-  /// Has no effect unless a target that was passed to `reset` depends on `leaf`.
   void assume(SignalId leaf, bool value);
   void withdraw_assumption(SignalId leaf) {
     if ((flags_[index(leaf)] & kIsLeaf) != 0) set_value(leaf, actual_value(leaf));
   }
-  /// Returns the value, under the current assumptions, of a target that was passed to `reset`.
-  bool evaluate(const Target& target);
-  /// Returns a numeric output as of the last `evaluate`; 0 if no target depends on the function.
+  /// Returns the value of the target of the last `reset`, under the current assumptions.
+  bool evaluate();
+  /// Returns a numeric output of that target's service, as of the last `evaluate`.
   double numeric_output(SignalFunctionId function, std::size_t i);
 
   std::uint64_t step_count() const { return step_count_; }  ///< a measure of work
@@ -61,11 +71,16 @@ class WhatIfSignals {
   static constexpr std::uint8_t kIsGuard = 128;   ///< the first input of a computed guarded gate
   struct Function {
     SignalFunctionCache cache;
+    bool has_inputs = false;  ///< the cache has their values, and follows them
     /// The outputs that were last propagated. Empty: propagate all again.
     std::vector<std::uint64_t> propagated_bits = {};
   };
 
   bool actual_value(SignalId leaf) const { return is_fixed(leaf) || actual_.value(leaf); }
+  bool is_only_partly_needed(std::size_t function) const {
+    return target_.cone->only_output &&
+           function == model_.signals[index(target_.signal)].producer_index;
+  }
   bool compute_once(SignalId id);
   bool compute(SignalId id);
   void set_value(SignalId id, bool value) {
@@ -74,6 +89,10 @@ class WhatIfSignals {
       flip(id);
   }
   void flip(SignalId id);
+  void enter_cone(const Cone& cone);
+  std::optional<std::vector<std::uint32_t>> local_inputs_of(SignalId id);
+  Function& function_at(std::size_t function);
+  SignalFunctionCache::Result look_up(std::size_t function);
   void add_guarded_gate(std::uint32_t gate);
   void follow_guard(std::uint32_t gate, bool is_open);
   void propagate_outputs(std::size_t function);
@@ -85,6 +104,10 @@ class WhatIfSignals {
   std::vector<std::int32_t> gate_input_sums_;         ///< by gate: total weight of its true inputs
   std::vector<std::unique_ptr<Function>> functions_;  ///< created on first use
   std::vector<std::uint64_t> stale_functions_;        ///< one bit each: an input has changed
+  Target target_;
+  std::vector<std::uint64_t> gates_in_cone_;  ///< one bit each
+  /// One bit each: its sum has changed while it was outside the cone, and its output may be stale.
+  std::vector<std::uint64_t> deferred_gates_;
   /// For a signal that many guarded gates read: its readers, without those whose guard is false.
   std::unordered_map<SignalId, std::vector<Signal::GateLink>> live_readers_;
   std::uint64_t step_count_ = 0;

@@ -177,10 +177,58 @@ class GraphSplitter {
       add_reader(input_bit(attachment_.decides_reachability),
                  {Reader::Kind::whole_graph_while_off, result_.condition_count++});
     }
+    find_local_services();
     return std::move(result_);
   }
 
  private:
+  /// Returns the parts of the service's stages; nullopt if one has a queue or is a cache.
+  std::optional<std::vector<std::uint32_t>> uncoupled_parts_of(std::size_t s) const {
+    std::vector<std::uint32_t> parts;
+    for (const int r : graph_.services[s].routes) {
+      const ServiceParts::Route& route = result_.routes[static_cast<std::size_t>(r)];
+      if (graph_.routes[static_cast<std::size_t>(r)].hit_route >= 0) return std::nullopt;
+      for (std::uint32_t i = route.first_segment; i < route.end_segment; ++i) {
+        for (const ServiceParts::Link link : result_.segments[i].stages) {
+          const ServiceParts::Stage& stage = result_.stages[link.target];
+          if (!stage.queues.empty() || stage.is_cache) return std::nullopt;
+          parts.push_back(stage.part);
+        }
+      }
+    }
+    std::ranges::sort(parts);
+    parts.erase(std::ranges::unique(parts).begin(), parts.end());
+    return parts;
+  }
+
+  void find_local_services() {
+    std::vector<std::optional<ServiceParts::LocalService>>& locals = result_.local_services;
+    for (std::size_t s = 0; s < graph_.services.size(); ++s) {
+      locals.emplace_back();
+      if (auto parts = uncoupled_parts_of(s); parts && 4 * parts->size() <= result_.parts.size())
+        locals.back() = {std::move(*parts), {}};
+    }
+    for (std::uint32_t p = 0; p < result_.parts.size(); ++p) {
+      for (const std::uint32_t s : result_.parts[p].dependent_services) {
+        if (locals[s]) locals[s]->parts.push_back(p);
+      }
+    }
+    std::vector<std::uint32_t> common_inputs;
+    for (std::uint32_t input = 0; input < result_.inputs.size(); ++input) {
+      const auto is_common = [](const Reader& reader) {
+        return reader.kind != Reader::Kind::part && reader.kind != Reader::Kind::group_usage;
+      };
+      if (std::ranges::any_of(result_.readers_by_input[input], is_common))
+        common_inputs.push_back(input);
+    }
+    for (std::optional<ServiceParts::LocalService>& local : locals) {
+      if (!local) continue;
+      local->inputs = common_inputs;
+      for (const std::uint32_t p : local->parts)
+        local->inputs.append_range(result_.parts[p].inputs);
+    }
+  }
+
   void add_route(std::uint32_t r) {
     const ServingGraph::Route& route = graph_.routes[r];
     result_.routes[r].first_segment = next_index_in(result_.segments);
@@ -263,18 +311,22 @@ class GraphSplitter {
   void add_part(ServingSubgraph subgraph) {
     const std::uint32_t part = next_index_in(result_.parts);
     const std::uint32_t input_count = next_index_in(subgraph.graph.input_signals());
+    std::vector<std::uint32_t> inputs;
     for (std::uint32_t i = 0; i < input_count; ++i) {
-      add_reader(input_bit(subgraph.graph.input_signals()[i]),
-                 {Reader::Kind::part, part, 64 * result_.key_word_count + i});
+      const ServingGraph::Bit bit = input_bit(subgraph.graph.input_signals()[i]);
+      add_reader(bit, {Reader::Kind::part, part, 64 * result_.key_word_count + i});
+      inputs.push_back(static_cast<std::uint32_t>(bit));
     }
     const bool may_have_backlog =
         std::ranges::any_of(subgraph.graph.groups, &ServingGraph::Group::has_queue);
     const std::uint32_t shape = find_or_add_shape(std::move(subgraph.graph));
-    result_.parts.push_back({shape, result_.key_word_count, next_index_in(result_.stages)});
+    result_.parts.push_back(
+        {shape, result_.key_word_count, next_index_in(result_.stages), std::move(inputs)});
     result_.key_word_count += input_count / 64 + 1;
 
     for (const std::vector<int>& queues : result_.shapes[shape].queues_by_stage) {
       ServiceParts::Stage stage;
+      stage.part = part;
       stage.saturation_needs_whole_graph = may_have_backlog || has_calls_;
       for (const int inner : queues) {
         const auto v =

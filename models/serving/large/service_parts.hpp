@@ -16,6 +16,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "models/serving/serving.hpp"
@@ -46,9 +47,11 @@ struct ServiceParts {
     std::uint32_t shape = 0;
     std::uint32_t first_key_word = 0;  ///< offset of its inputs among those of all parts
     std::uint32_t first_stage = 0;
+    std::vector<std::uint32_t> inputs = {};
     std::vector<std::uint32_t> dependent_services = {};  ///< the part holds their dependencies
   };
   struct Stage {
+    std::uint32_t part = 0;
     std::vector<Link> segments;
     std::vector<Link> queues;  ///< in the order of `Shape::queues_by_stage`
     /// Saturation here has effects that only the whole graph computes: a backlog, or failed calls.
@@ -96,6 +99,14 @@ struct ServiceParts {
   std::vector<std::vector<Reader>> readers_by_input;
   std::uint32_t key_word_count = 0;
   std::uint32_t condition_count = 0;  ///< readers that can call for the whole graph
+
+  /// What a service depends on, if no other service's load affects it.
+  struct LocalService {
+    std::vector<std::uint32_t> parts;
+    std::vector<std::uint32_t> inputs;  ///< those of the parts and of the loads, and the conditions
+  };
+  /// By service. Set only for one that needs at most a quarter of the parts, as a shard does.
+  std::vector<std::optional<LocalService>> local_services;
 };
 
 enum class PartKind : std::uint8_t { none, route, stage };

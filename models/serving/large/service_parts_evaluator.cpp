@@ -82,10 +82,10 @@ class PartsEvaluator final : public IncrementalEvaluator {
   void update(const std::uint64_t* input_bits, std::span<const std::uint32_t> changed_inputs,
               FunctionOutputs& outputs) override {
     for (const std::uint32_t input : changed_inputs) note_change(input_bits, input);
-    const bool is_beyond_parts = whole_graph_conditions_.sum() > 0;
-    if (!is_beyond_parts) update_flows(input_bits);
-    const auto needs_whole_graph = [](const Variant& v) { return v.flows.needs_whole_graph(); };
-    if (is_beyond_parts || std::ranges::any_of(variants_, needs_whole_graph))
+    if (whole_graph_conditions_.sum() > 0) return evaluate_whole_graph(input_bits, outputs);
+    update_all_parts();
+    update_flows(input_bits);
+    if (std::ranges::any_of(variants_, &RouteFlows::needs_whole_graph, &Variant::flows))
       return evaluate_whole_graph(input_bits, outputs);
     for (std::size_t v = 0; v < variants_.size(); ++v) {
       update_totals(variants_[v]);
@@ -97,7 +97,34 @@ class PartsEvaluator final : public IncrementalEvaluator {
     if (whole_graph_checks_.is_due()) check_against_whole_graph(input_bits, outputs);
   }
 
+  std::optional<std::vector<std::uint32_t>> inputs_of(std::size_t output) const override {
+    return parts_.local_services[output / variants_.size()].transform(
+        [](const ServiceParts::LocalService& local) { return local.inputs; });
+  }
+
+  void update_one(std::size_t output, const std::uint64_t* input_bits,
+                  std::span<const std::uint32_t> changed_inputs,
+                  FunctionOutputs& outputs) override {
+    if (!has_all_stages_ || cache_bytes_ > kMaxCacheBytes)
+      return update(input_bits, changed_inputs, outputs);
+    for (const std::uint32_t input : changed_inputs) note_change(input_bits, input);
+    if (whole_graph_conditions_.sum() > 0) return evaluate_whole_graph(input_bits, outputs);
+    const auto s = static_cast<std::uint32_t>(output / variants_.size());
+    for (const std::uint32_t part : parts_.local_services[s]->parts) update_part(part);
+    update_flows(input_bits);
+    for (std::size_t v = 0; v < variants_.size(); ++v) {
+      for (const int route : graph_.services[s].routes) {
+        if (variants_[v].flows.flow(static_cast<std::size_t>(route)).passage.needs_whole_graph)
+          return evaluate_whole_graph(input_bits, outputs);
+      }
+      update_totals(variants_[v]);
+      write_service(s, v, outputs);
+    }
+  }
+
  private:
+  static constexpr std::size_t kMaxCacheBytes = std::size_t{16} << 20U;
+
   /// The state of all services with the actual failover, or with an instant one.
   struct Variant {
     RouteFlows flows;
@@ -127,6 +154,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
         const std::uint64_t mask = std::uint64_t{1} << (reader.key_bit % 64);
         word = is_on ? word | mask : word & ~mask;
         stale_parts_.add(reader.index);
+        has_new_key_[reader.index] = 1;
       } else if (reader.kind == Kind::route_load) {
         stale_demands_.add(reader.index);
       } else if (reader.kind == Kind::group_usage) {
@@ -138,14 +166,18 @@ class PartsEvaluator final : public IncrementalEvaluator {
     }
   }
 
-  void update_flows(const std::uint64_t* input_bits) {
-    constexpr std::size_t kMaxCacheBytes = std::size_t{16} << 20U;
+  void update_all_parts() {
     if (cache_bytes_ > kMaxCacheBytes) {
       for (PartCache& cache : caches_) cache.clear();
       cache_bytes_ = 0;
       stale_parts_.add_all();
+      std::ranges::fill(has_new_key_, 1);
     }
-    while (!stale_parts_.empty()) update_part(parts_.parts[stale_parts_.take()]);
+    while (!stale_parts_.empty()) update_part(stale_parts_.take());
+    has_all_stages_ = true;
+  }
+
+  void update_flows(const std::uint64_t* input_bits) {
     while (!stale_demands_.empty()) {
       const std::uint32_t route = stale_demands_.take();
       const double per_s = demand_per_s(graph_.routes[route], input_bits);
@@ -154,7 +186,9 @@ class PartsEvaluator final : public IncrementalEvaluator {
     for (Variant& variant : variants_) variant.flows.update();
   }
 
-  void update_part(const ServiceParts::Part& part) {
+  void update_part(std::uint32_t p) {
+    if (std::exchange(has_new_key_[p], 0) == 0) return;
+    const ServiceParts::Part& part = parts_.parts[p];
     const PartResult* result = caches_[part.shape].look_up(&keys_[part.first_key_word]).data();
     for (Variant& variant : variants_) {
       std::uint32_t stage = part.first_stage;
@@ -325,6 +359,9 @@ class PartsEvaluator final : public IncrementalEvaluator {
   std::size_t cache_bytes_ = 0;
   std::vector<PartCache> caches_;  ///< by shape
   StaleSet stale_parts_{parts_.parts.size()};
+  /// By part. `update_one` leaves the parts that it has updated in `stale_parts_`.
+  std::vector<std::uint8_t> has_new_key_ = std::vector<std::uint8_t>(parts_.parts.size(), 1);
+  bool has_all_stages_ = false;  ///< each has been set once
   StaleSet stale_demands_{parts_.routes.size()};
   SumTree<int> whole_graph_conditions_{parts_.condition_count};
   std::vector<Variant> variants_;  ///< by `FailoverTiming`

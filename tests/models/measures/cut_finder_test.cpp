@@ -141,6 +141,42 @@ TEST(CutFinder, ListsOnlyTheShardsThatAnEventConcerns) {
   EXPECT_EQ(follower.finder().minimisation_count(), 0U);
 }
 
+/// Returns the cut sets of every service that is down, at each instant of a run.
+std::vector<std::vector<CutSet>> cut_sets_of_run(const Topology& topology,
+                                                 std::size_t max_size_without_parts) {
+  const auto system = compile(topology, DistributionForm::as_written, AddManualFaultMode::no,
+                              {.max_size_without_parts = max_size_without_parts});
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  simulator.begin_run(0);
+  std::vector<std::vector<CutSet>> all;
+  while (simulator.process_next_instant(100 * kHour_s)) {
+    follower.update(simulator);
+    for (std::size_t s = 0; s < system->services.size(); ++s) {
+      if (follower.cuts(s).empty()) continue;
+      all.push_back(follower.cuts(s));
+      CutFinder& finder = follower.finder();
+      all.back().push_back(finder.minimal_cut(s, finder.down_components(s, simulator), simulator));
+      EXPECT_EQ(all.back().back(), all.back().front());
+    }
+  }
+  return all;
+}
+
+TEST(CutFinder, FindsTheSameWithinOneShardAsInTheWholeService) {
+  const auto topology = topology_from_yaml(
+      "nines: 1\n"
+      "domains:\n  rack-[1..3]: {failures: {power: {mttf: 30h, mttr: 2h}}}\n"
+      "components:\n  b-[1..6]: {domain: {spread: rack-*}, mttf: 15h, mttr: 3h}\n"
+      "groups:\n  g: {policy: primary_replica, members: b-*, shards: 12, replicas: 2,\n"
+      "      replication: {mode: asynchronous, lag: 1s},\n"
+      "      detection: {delay: {down: uniform(7s 9s)}}}\n"
+      "services: {s: {through: g, workload: {writes: 90/s}}}\n");
+  const auto by_shard = cut_sets_of_run(topology, 0);
+  EXPECT_GT(by_shard.size(), 500U);
+  EXPECT_TRUE(by_shard == cut_sets_of_run(topology, SIZE_MAX));
+}
+
 TEST(CutFinder, AgreesWithANewFinderIfManyServicesShareAComponent) {
   std::string components =
       "  u: {kind: client}\n  x-[1..2]: {kind: node, failures: &f {f: {mttf: 9h, mttr: 3h}}}\n";

@@ -33,6 +33,8 @@ DowntimeAndLossLedger::DowntimeAndLossLedger(const System& measured_system,
       group_losses(impact_indexer.group_count) {
   std::iota(group_by_element.begin(), group_by_element.end(), impact_indexer.group_count);
   for (std::size_t g = 0; g < impact_indexer.group_count; ++g) {
+    for (const auto& phase : measured_system.groups[g].downtime_phases)
+      group_by_phase_signal.emplace(phase.signal, g);
     if (measured_system.groups[g].only_lists_maintenance_targets) continue;
     for (const ComponentId supplier : measured_system.groups[g].suppliers)
       is_group_member[g][index(supplier)] = true;

@@ -141,6 +141,7 @@ struct DowntimeAndLossLedger {
   std::vector<std::vector<bool>> is_group_member;
   /// An element outside all groups gets a unique index past the last group.
   std::vector<std::size_t> group_by_element;
+  std::map<SignalId, std::size_t> group_by_phase_signal;  ///< the first with that downtime phase
   SingleFailureRecoveryDelays single_failure_delays;
   bool is_recording_single_failure_delays = false;
   /// Number of updates of an outage's totals, over all runs.

@@ -183,11 +183,10 @@ CutSet OutageAttribution::elements_causing_recovery_delay(std::size_t service,
   const SignalId signal =
       has_signal ? waits[delay.front() - kFirstPhaseElement].signal : kNone<SignalId>;
   const auto& groups = ledger_.system.groups;
-  const auto group =
-      std::find_if(groups.begin(), groups.end(), [&](const CompiledGroup& candidate) {
-        return std::any_of(candidate.downtime_phases.begin(), candidate.downtime_phases.end(),
-                           [&](const auto& group_wait) { return group_wait.signal == signal; });
-      });
+  const auto found = ledger_.group_by_phase_signal.find(signal);
+  const auto group = found == ledger_.group_by_phase_signal.end()
+                         ? groups.end()
+                         : groups.begin() + static_cast<std::ptrdiff_t>(found->second);
   if (group != groups.end() &&
       group->queue_measures) {  // a queue fills when its consumers are impaired
     CutSet backends = ledger_.members_of_most_impaired_group(impaired_elements_);
