@@ -36,6 +36,8 @@ constexpr double kMinCoverageBranchesPerSource = 3.0;
 constexpr double kMaxCoverageBranchesPerFailureClass = 3000.0;
 constexpr double kCoverageCpuBudget_us = 1e5;
 constexpr double kMaxCpuBesideCoverage_us = 1.5e6;
+// A source that is too frequent to be forced occurs about 15 times in so many runs.
+constexpr double kRunsToMeetFrequentSources = 50.0;
 // A stock of spares is covered by branches at this many of its orders.
 constexpr double kCoverageOrdersPerStock = 2000.0;
 constexpr double kCoverageBranchesPerOrder = 8.0;
@@ -139,8 +141,9 @@ double BranchBudgetAllocator::occurrences_per_run(std::uint32_t stratum) const {
 double BranchBudgetAllocator::cpu_per_branch_us(std::uint32_t stratum) const {
   const StratumPilotTotals& totals = strata_[stratum];
   if (totals.occurrences > 0) return totals.cpu_us / totals.occurrences;
-  // A pilot of slow runs may have tried only one of three zones, whose failures cost the most.
-  const bool has_peers = are_runs_slow() && is_arrival_stratum(stratum);
+  // The pilot of a large model may have tried only one of three zones, whose failures cost the
+  // most.
+  const bool has_peers = is_arrival_stratum(stratum) && (are_runs_slow() || pilot_run_count_ <= 2);
   return std::max(
       guessed_cpu_per_branch_us_,
       has_peers
@@ -148,13 +151,13 @@ double BranchBudgetAllocator::cpu_per_branch_us(std::uint32_t stratum) const {
           : 0.0);
 }
 
-/// Groups the strata that can occur by similarity class. A single point of failure stays alone.
+/// Groups the strata that can occur by similarity class.
 std::vector<std::vector<std::uint32_t>> BranchBudgetAllocator::group_similar_strata(
-    const FailureSets& sets) const {
+    const FailureSets& sets, SinglePoints single_points) const {
   std::vector<bool> is_single_point(random_sources_.size());
   for (const ForcibleFailure& mode : sets.modes()) {
     const std::uint32_t arrival = random_sources_.arrival_source(mode.failure_event);
-    if (arrival != kNoSource)
+    if (arrival != kNoSource && single_points == SinglePoints::alone)
       is_single_point[arrival] = sets.is_single_point_of_failure(mode.element);
   }
   const auto group_of = [&](std::uint32_t source) {
@@ -318,26 +321,37 @@ void BranchBudgetAllocator::allocate_rare_draw_branches(
   }
 }
 
+double BranchBudgetAllocator::cpu_of_one_branch_each_us(
+    const std::vector<std::vector<std::uint32_t>>& groups) const {
+  double cpu_us = 0.0;
+  for (const std::vector<std::uint32_t>& group : groups) {
+    for (const std::uint32_t i : group)
+      cpu_us += cpu_per_branch_us(i) / static_cast<double>(group.size());
+  }
+  return cpu_us;
+}
+
 /// Gives each class of similar strata a minimum number of rare-event samples (branches). Returns
 /// the number of runs needed until every random source has been forced often enough.
 double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
                                                    std::uint32_t runs_per_block,
                                                    std::vector<double>& mean_branch_counts) const {
-  const auto groups = group_similar_strata(sets);
+  auto groups = group_similar_strata(sets);
+  if (kMinCoverageBranchesPerSimilarityClass * cpu_of_one_branch_each_us(groups) >
+      kMaxCpuBesideCoverage_us)
+    groups = group_similar_strata(sets, SinglePoints::with_their_class);
+  const double one_per_group_us = cpu_of_one_branch_each_us(groups);
   double run_us = total_trunk_cpu_us_ / pilot_run_count_;
-  double one_per_group_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
-    for (const std::uint32_t i : group) {
+    for (const std::uint32_t i : group)
       run_us += mean_branch_counts[i] * occurrences_per_run(i) * cpu_per_branch_us(i);
-      one_per_group_us += cpu_per_branch_us(i) / static_cast<double>(group.size());
-    }
   }
   const double branches_per_group =
       std::clamp(kCoverageCpuBudget_us / one_per_group_us, kMinCoverageBranchesPerSimilarityClass,
                  kCoverageBranchesPerSimilarityClass);
   const auto branches_per_source = [&](const std::vector<std::uint32_t>& group) {
     const auto size = static_cast<double>(group.size());
-    // A large class is only sampled. A single point of failure is a class of its own.
+    // A large class is only sampled.
     const double most = is_arrival_stratum(group.front()) ? kMaxCoverageBranchesPerFailureClass
                                                           : kCoverageBranchesPerSimilarityClass;
     const double least = std::min(kMinCoverageBranchesPerSource, most / size);
@@ -348,10 +362,14 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
     for (const std::uint32_t i : group)
       coverage_us += branches_per_source(group) * cpu_per_branch_us(i);
   }
-  // At least two blocks, because the confidence intervals of quantiles compare blocks.
-  const double runs = std::max(
-      2.0 * runs_per_block, std::min(coverage_us, coverage_cpu_ratio_ * kMaxCpuBesideCoverage_us) /
-                                (coverage_cpu_ratio_ * run_us));
+  // At least two blocks, because the confidence intervals of quantiles compare blocks. Those of
+  // costly runs get shorter.
+  const double min_runs =
+      std::min(2.0 * runs_per_block,
+               std::max(kRunsToMeetFrequentSources, kMaxCpuBesideCoverage_us / run_us));
+  const double runs =
+      std::max(min_runs, std::min(coverage_us, coverage_cpu_ratio_ * kMaxCpuBesideCoverage_us) /
+                             (coverage_cpu_ratio_ * run_us));
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
       const double max_branches = i < impairment_type_count_ ? kMaxCoverageBranchesPerImpairment
@@ -423,6 +441,12 @@ BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
       branches[i] =
           std::max(branches[i], i < impairment_type_count_ ? 1.0 : 1.0 / kProposalShareInTail);
     }
+  }
+  allocation.cpu_per_run_us = total_trunk_cpu_us_ / pilot_run_count_;
+  for (std::uint32_t i = 0; i < strata_.size(); ++i) {
+    if (i < impairment_type_count_ ||
+        episode_rules_.by_random_source[i - impairment_type_count_].is_rare)
+      allocation.cpu_per_run_us += branches[i] * occurrences_per_run(i) * cpu_per_branch_us(i);
   }
   return allocation;
 }

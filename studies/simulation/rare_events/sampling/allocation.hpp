@@ -19,6 +19,7 @@ struct BranchAllocation {
   std::vector<double> mean_branch_counts;
   /// Runs needed until every random source has been forced often enough.
   double runs_to_cover_all_sources = 0.0;
+  double cpu_per_run_us = 0.0;  ///< predicted, with branches and without excursions
 };
 
 /// Applies optimum allocation (Cochran, "Sampling Techniques", 3rd ed., 1977, section 5.5): a
@@ -68,7 +69,11 @@ class BranchBudgetAllocator {
   void allocate_rare_draw_branches(const FailureSets& sets, const PilotVariances& variances,
                                    double other_cpu_us,
                                    std::vector<double>& mean_branch_counts) const;
-  std::vector<std::vector<std::uint32_t>> group_similar_strata(const FailureSets& sets) const;
+  /// A single point of failure gets the branches of a whole class, unless that takes seconds.
+  enum class SinglePoints : std::uint8_t { alone, with_their_class };
+  std::vector<std::vector<std::uint32_t>> group_similar_strata(
+      const FailureSets& sets, SinglePoints single_points = SinglePoints::alone) const;
+  double cpu_of_one_branch_each_us(const std::vector<std::vector<std::uint32_t>>& groups) const;
   void cover_spare_stocks(BranchAllocation& allocation) const;
   double add_minimum_branches(const FailureSets& sets, std::uint32_t runs_per_block,
                               std::vector<double>& mean_branch_counts) const;

@@ -27,10 +27,11 @@ constexpr double kMinNaturalEventsPerBlock = 8.0;
 constexpr double kTrunkCpuBudgetPerBlock_us = 4e4;
 constexpr double kTrunkCpuBudgetPerBriefBlock_us = 5e3;
 constexpr std::uint32_t kMinRunsPerBlock = 4;
+constexpr double kMaxCpuPerBranchBlock_us = 2e5;  // with the branches, so that threads share them
 // Two pilot phases measure variance and CPU cost, to decide where branches are most useful.
 constexpr double kFirstPilotCpuBudget_us = 1e4;
 constexpr double kSecondPilotCpuBudget_us = 3e4;
-constexpr double kMaxPilotCpuPerThinning_us = 1e6;
+constexpr double kMaxPilotCpuPerThinning_us = 1e5;
 constexpr std::uint32_t kFirstBranchPilotRunNumber = 0xE0000000U;
 
 bool has_exact_lifetime_cdfs(const Model& model) {
@@ -68,9 +69,8 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
                                                                   : kTrunkCpuBudgetPerBlock_us;
   plan.runs_per_block = static_cast<std::uint32_t>(
       std::clamp<double>(block_us / trunk_us, kMinRunsPerBlock, kRunsPerBlock));
-  plan.pilot_cpu_per_thinning_us = trunk_us > kSlowRunCpu_us
-                                       ? std::min(trunk_us, kMaxPilotCpuPerThinning_us)
-                                       : kMaxPilotCpuPerThinning_us;
+  plan.pilot_cpu_per_thinning_us =
+      std::min(trunk_us > kSlowRunCpu_us ? trunk_us : kNever, kMaxPilotCpuPerThinning_us);
   const double rare_threshold_per_run =
       std::max(kRareThresholdPerRun, kMinNaturalEventsPerBlock / plan.runs_per_block);
   plan.rules = choose_episode_rules(system, plan.sources, plan.failure_sets, campaign, draw_rates,
@@ -221,6 +221,8 @@ std::optional<std::shared_ptr<const BranchPlan>> plan_branches_within(
   }
   if (campaign.steady_state && plan.excursion_budget.has_seen_deviations())
     require_runs_for_long_excursions(plan);
+  plan.runs_per_block = static_cast<std::uint32_t>(std::clamp<double>(
+      kMaxCpuPerBranchBlock_us / plan.allocation.cpu_per_run_us, 1, plan.runs_per_block));
   allocator.adjust_impact_priorities(plan.failure_sets);
   plan.failure_sets.update_importance();
   return std::make_shared<BranchPlan>(std::move(plan));

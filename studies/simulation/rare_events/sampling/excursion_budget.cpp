@@ -11,6 +11,9 @@ namespace {
 constexpr double kExcursionCoverageCpuRatio = 0.2;  // shared by all kinds of deviations
 constexpr double kHarmfulExcursionCpuRatio = 1.5;   // for a kind that causes all of some impact
 constexpr double kMaxExcursionCpuRatio = 4.0;
+constexpr double kMinExcursionCpuRatio = 0.5;  // for the most costly runs
+// The ratio falls for runs that take longer than this, since few of them can be afforded.
+constexpr double kCostlyRunCpu_us = 5e3;
 constexpr double kMaxCopies = 16.0;
 constexpr double kMinBranchShare = 0.05;
 
@@ -25,7 +28,10 @@ double ExcursionBudget::offer(const Deviations& deviations, double weight) {
     stratum.offered_weight += weight;
     copies = std::max(copies, target_count(stratum) * weight / stratum.offered_weight);
   }
-  const double overspending = excursion_cpu_us_ / (kMaxExcursionCpuRatio * other_cpu_us_);
+  const double max_ratio =
+      std::clamp(kMaxExcursionCpuRatio * kCostlyRunCpu_us * runs_ / other_cpu_us_,
+                 kMinExcursionCpuRatio, kMaxExcursionCpuRatio);
+  const double overspending = excursion_cpu_us_ / (max_ratio * other_cpu_us_);
   if (overspending > 1.0) copies = std::min(1.0, copies) / (overspending * overspending);
   // Never raise a weight above that of a trunk.
   return std::clamp(copies, std::min(1.0, weight), kMaxCopies);
