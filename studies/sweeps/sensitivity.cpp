@@ -62,8 +62,9 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
   std::vector<VariedInput> inputs;
   for (const InputSensitivity& effect : first_n(analysis.effects, kMaxInputsTested))
     inputs.push_back(varied_input(topology, effect.input));
-  const std::optional<InputInfluence> influence = InputInfluence::measure(
-      loaded, campaign, outcome, result.estimates, {}, measures, inputs, progress);
+  const std::optional<InputInfluence> influence =
+      InputInfluence::measure(loaded, campaign, outcome, result.estimates, {}, measures, inputs,
+                              InfluenceEffort::ranking, progress);
   for (std::size_t i = 0; influence && i < inputs.size(); ++i) {
     for (const std::size_t end : {0U, 1U}) {
       if (!influence->is_valid(i, end)) continue;

@@ -2,6 +2,8 @@
 // of these, or a share of one. The sampler divides its time among branches by itself.
 #pragma once
 
+#include <algorithm>
+
 namespace nines {
 
 /// For work that only qualifies a design's figures, such as the trials of single events.
@@ -14,5 +16,11 @@ inline constexpr double kDesignCpuBudget_s = 4.0;
 inline constexpr double kSlowDesignCpuBudget_s = 12.0;
 /// For work that a right answer depends on, such as trying every rare cause, or a search.
 inline constexpr double kCommandCpuBudget_s = 60.0;
+
+/// Side work adds one line to a result, such as the range with input uncertainty.
+inline constexpr double kShareOfSideWork = 0.25;
+inline double side_work_budget_s(double main_cpu_s) {
+  return kShareOfSideWork * std::max(kStageCpuBudget_s, main_cpu_s);
+}
 
 }  // namespace nines

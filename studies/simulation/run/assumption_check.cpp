@@ -200,9 +200,9 @@ AssumptionSet mark_causes(TypicalRuns& runs, const AssumptionSet& measured,
   return quoted;
 }
 
-/// Returns what a default run of `typical` gives, or nullopt if it is stopped.
+/// Returns what a brief default run of `typical` gives, or nullopt if it is stopped.
 std::optional<Estimates> estimate_by_default_run(const Topology& typical, Campaign campaign) {
-  campaign.effort = Effort::standard;
+  campaign.effort = Effort::screening;
   campaign.runs = kMaxInitialPlainRuns;
   campaign.rare_event_blocks = 0;
   campaign.measure_options.objectives = {};  // only figures are needed

@@ -28,6 +28,21 @@ constexpr double kFinePrecision = 0.05;  // relative half-width
 // A shorter sample of rare events may look precise only because it has met few causes.
 constexpr double kMinRareEventCpu_s = 0.08;
 
+double share_of_budgets(Effort effort) {
+  return effort == Effort::screening ? kShareOfSideWork : 1.0;
+}
+
+/// Returns the time of rare-event sampling, counted against the budgets of a design.
+double charged_rare_event_cpu_s(const Campaign& campaign, const CampaignOutcome& outcome) {
+  return rare_event_cpu_s(outcome) / share_of_budgets(campaign.effort);
+}
+
+/// Halving an interval takes four times the work, so once `patience_s` is spent, the precision that
+/// is asked for falls in proportion to the time.
+double precision_worth_waiting_for(double precision, double spent_s, double patience_s) {
+  return precision * std::max(1.0, spent_s / patience_s);
+}
+
 bool is_estimated_by_rare_event_sampling(const std::string& measure) {
   constexpr std::array kKeys{"unavailability", "downtime_per_year_s", "outages_per_year",
                              "outage_duration_s", "failed_requests_per_year"};
@@ -53,7 +68,8 @@ double required_sample_growth_factor(const Estimates& estimates, double precisio
     if (s.no_downtime_seen) continue;
     const bool by_rare_events = s.rare_event_runs > 0;
     const double width_ratio =
-        relative_half_width(s.unavailability) / (by_rare_events ? precision : kDefaultPrecision);
+        relative_half_width(s.unavailability) /
+        (by_rare_events ? precision : std::max(precision, kDefaultPrecision));
     growth = std::max({growth, width_ratio * width_ratio,
                        by_rare_events ? kMinEffectiveRuns / s.effective_runs : 0.0});
   }
@@ -153,9 +169,7 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
 }
 
 /// The stopping rule for rare-event sampling if there is neither a precision nor a time limit.
-bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
-                                 Estimates estimates) {
-  const double spent_s = rare_event_cpu_s(outcome);
+bool meets_default_stopping_rule(const System& system, double spent_s, Estimates estimates) {
   // By then, the sample shows whether the whole budget would bring the precision.
   const bool can_foresee = spent_s >= kSlowDesignCpuBudget_s / 4;
   if (!can_foresee && do_estimators_disagree(estimates)) return false;
@@ -164,7 +178,8 @@ bool meets_default_stopping_rule(const System& system, const CampaignOutcome& ou
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
     if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
   }
-  const double growth = required_sample_growth_factor(estimates, kDefaultPrecision);
+  const double growth = required_sample_growth_factor(
+      estimates, precision_worth_waiting_for(kDefaultPrecision, spent_s, kDesignCpuBudget_s / 2));
   return growth <= 1.0 || (can_foresee && growth * spent_s > kSlowDesignCpuBudget_s);
 }
 
@@ -200,7 +215,7 @@ bool are_initial_plain_runs_done(const System& system, const Campaign& campaign,
                                  const RunsSummary& summary) {
   return summary.runs >=
              (campaign.effort == Effort::sweep ? kFewInitialPlainRuns : kMaxInitialPlainRuns) ||
-         estimated_cpu_s(system, summary) >= kStageCpuBudget_s;
+         estimated_cpu_s(system, summary) >= share_of_budgets(campaign.effort) * kStageCpuBudget_s;
 }
 
 /// True if the plain runs have used up their CPU budget, and each downtime is known to 5 %.
@@ -227,19 +242,23 @@ bool is_outcome_precise(const System& system, const Campaign& campaign,
 /// Decides how to continue once rare-event sampling has begun.
 NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                 const CampaignOutcome& outcome) {
-  const double spent_s = rare_event_cpu_s(outcome);
+  const double spent_s = charged_rare_event_cpu_s(campaign, outcome);
+  // Side work quotes only values, which are unbiased before all causes are covered.
+  if (campaign.effort == Effort::screening && spent_s >= kDesignCpuBudget_s)
+    return NextSampler::none;
   if ((spent_s < kMinRareEventCpu_s && campaign.effort != Effort::sweep) ||
       should_continue_rare_cause_check(outcome))
     return NextSampler::rare_events;
   const Estimates estimates = interim_estimates(system, campaign, outcome);
-  const double loss_precision = std::max(
-      kDefaultPrecision, campaign.effort == Effort::sweep ? campaign.precision.value_or(0.0) : 0.0);
+  const double loss_precision =
+      std::max(precision_worth_waiting_for(kDefaultPrecision, spent_s, kStageCpuBudget_s / 2),
+               campaign.effort == Effort::sweep ? campaign.precision.value_or(0.0) : 0.0);
   if (spent_s < kStageCpuBudget_s &&
       !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates,
                                               loss_precision))
     return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
-    return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
+    return meets_default_stopping_rule(system, spent_s, estimates) ? NextSampler::none
                                                                    : NextSampler::rare_events;
   }
   if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
@@ -340,7 +359,8 @@ class StepChooser {
     // Skip the looks at which the budget would be far from used up, so that no worker waits.
     constexpr std::uint64_t kMaxInitialBlocks = kMaxInitialPlainRuns / kRunsPerBlock;
     const double safe_blocks =
-        std::min(0.5 * kStageCpuBudget_s / plain_cpu_s() * static_cast<double>(full_blocks()),
+        std::min(0.5 * share_of_budgets(campaign_.effort) * kStageCpuBudget_s / plain_cpu_s() *
+                     static_cast<double>(full_blocks()),
                  static_cast<double>(kMaxInitialBlocks));
     std::uint64_t blocks = next_precision_check_block(full_blocks());
     while (static_cast<double>(next_precision_check_block(blocks)) <= safe_blocks)
@@ -384,7 +404,8 @@ class StepChooser {
     const double needed = std::max(
         1.5 * runs,
         runs_for_default_precision(system_, campaign_, outcome_.summary, design_.topology.get()));
-    if (!(needed / runs * plain_cpu_s() <= kDesignCpuBudget_s)) return stop(false);
+    if (!(needed / runs * plain_cpu_s() <= share_of_budgets(campaign_.effort) * kDesignCpuBudget_s))
+      return stop(false);
     return {NextSampler::plain, next_precision_check_block(full_blocks()) * kRunsPerBlock};
   }
 

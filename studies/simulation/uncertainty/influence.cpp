@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "engine/base/lists.hpp"
@@ -15,11 +16,15 @@ namespace {
 
 constexpr double kBudgetShareOfChecks = 0.3;
 constexpr double kBudgetShareOfFirstTrials = 0.25;
-/// The later refinements exceed the budget, and are only for errors above `kMaxTrialError`.
+/// The later refinements exceed the budget, and are only for a ranking with errors above
+/// `kMaxTrialError`.
 constexpr std::array kBudgetSharesOfRefinements{0.45, 1.5, 4.0};
 constexpr double kMaxTrialError = 0.08;
 constexpr double kCpuOfSlowBatch_s = 0.02;
 constexpr double kMinBatchesPerTrial = 4.0;
+// The results of rare-event sampling are too skewed for fewer to refute a prediction.
+constexpr std::size_t kMinRareEventBatchesOfCheck = 16;
+constexpr double kMinRatioToCalibrate = 1.2;
 constexpr double kMaxBatchesPerTrial = 2'048.0;
 constexpr std::ptrdiff_t kMaxRefinedInputs = 3;
 // A check fails, or an influence counts, if it exceeds its threshold here and is also significant.
@@ -47,8 +52,12 @@ VariedInput varied_over_range(const UncertaintyRange& range) {
 /// Decides which trials to make, and how many batches of runs each gets.
 class InputInfluence::Planner {
  public:
-  Planner(InputInfluence& influence, InputTrials& trials, double budget_s)
-      : influence_(influence), inputs_(influence.inputs_), trials_(trials), budget_s_(budget_s) {}
+  Planner(InputInfluence& influence, InputTrials& trials, InfluenceEffort effort, double budget_s)
+      : influence_(influence),
+        inputs_(influence.inputs_),
+        trials_(trials),
+        effort_(effort),
+        budget_s_(budget_s) {}
 
   /// Returns false if interrupted.
   bool check_predictions() {
@@ -68,7 +77,10 @@ class InputInfluence::Planner {
       ids.push_back(trials_.add(std::move(texts), Dimension::duration));
       checks.emplace_back(of_repairs ? &are_repairs_predicted_ : &are_rates_predicted_, factors);
     }
-    if (!trials_.extend(ids, affordable_batches(ids.size(), kBudgetShareOfChecks))) return false;
+    if (!extend(ids, kBudgetShareOfChecks)) return false;
+    if (effort_ == InfluenceEffort::range && trials_.uses_rare_events() &&
+        affordable_batches(ids.size(), kBudgetShareOfChecks) < kMinRareEventBatchesOfCheck)
+      return true;
     for (std::size_t c = 0; c < checks.size(); ++c) {
       for (std::size_t m = 0; m < influence_.scalings_.size(); ++m) {
         const std::optional<TrialRatio> trial = trials_.ratio(ids[c], m);
@@ -77,6 +89,9 @@ class InputInfluence::Planner {
           *checks[c].first = false;
       }
     }
+    if (effort_ == InfluenceEffort::range && !can_afford_trials_of_all() &&
+        calibrate(ids, checks | std::views::values | std::ranges::to<std::vector>()))
+      are_rates_predicted_ = are_repairs_predicted_ = true;
     return true;
   }
 
@@ -93,13 +108,13 @@ class InputInfluence::Planner {
     const double least_s = trials_.cpu_per_batch_s() + trials_.cpu_per_load_s();
     if (static_cast<double>(ids.size()) * least_s > kCommandCpuBudget_s) return false;
     if (progress) progress(kBudgetShareOfChecks);
-    if (!trials_.extend(ids, affordable_batches(ids.size(), kBudgetShareOfFirstTrials)))
-      return false;
+    if (!extend(ids, kBudgetShareOfFirstTrials)) return false;
     double tolerated_error = kNegligibleInfluence;
     for (const double share : kBudgetSharesOfRefinements) {
       if (progress) progress(1.0 - 0.2 / share);
       const std::vector<InputTrials::Id> chosen = trials_to_refine(ids, tolerated_error);
-      if (!trials_.extend(chosen, affordable_batches(chosen.size(), share))) return false;
+      if (!extend(chosen, share)) return false;
+      if (effort_ != InfluenceEffort::ranking) break;
       tolerated_error = kMaxTrialError;
     }
     for (std::size_t i = 0; i < simulated.size(); ++i)
@@ -108,6 +123,42 @@ class InputInfluence::Planner {
   }
 
  private:
+  /// Worse inputs can make a batch many times as costly, so one batch shows the cost first.
+  bool extend(const std::vector<InputTrials::Id>& ids, double budget_share) {
+    return (!trials_.uses_rare_events() || trials_.extend(ids, 1)) &&
+           trials_.extend(ids, affordable_batches(ids.size(), budget_share));
+  }
+
+  bool can_afford_trials_of_all() const {
+    const auto count = static_cast<double>(
+        std::ranges::count_if(inputs_, [&](const Input& input) { return needs_trials(input); }));
+    return 2.0 * count * kMinRareEventBatchesOfCheck * trials_.cpu_per_batch_s() <= budget_s_;
+  }
+
+  /// Fits the predictions to the checks, in place of a trial for each input. Returns false if a
+  /// check has no result, or if the predictions are too small to be scaled.
+  bool calibrate(const std::vector<InputTrials::Id>& ids,
+                 const std::vector<std::vector<double>>& factors) {
+    if (are_rates_predicted_ && are_repairs_predicted_) return true;
+    std::vector<double> exponents;
+    for (std::size_t m = 0; m < influence_.scalings_.size(); ++m) {
+      double measured = 1.0;
+      double predicted = 1.0;
+      for (std::size_t c = 0; c < ids.size(); ++c) {
+        const std::optional<TrialRatio> trial = trials_.ratio(ids[c], m);
+        if (!trial) return false;
+        const double expected = influence_.ratio(m, factors[c]);
+        measured *= differs(*trial, expected, kToleratedPredictionError) ? trial->value : expected;
+        predicted *= expected;
+      }
+      if (measured != predicted && std::min(measured, predicted) < kMinRatioToCalibrate)
+        return false;
+      exponents.push_back(measured == predicted ? 1.0 : std::log(measured) / std::log(predicted));
+    }
+    influence_.exponents_ = std::move(exponents);
+    return true;
+  }
+
   /// The trial with the nominal inputs needs as many batches as the others.
   std::size_t affordable_batches(std::size_t trial_count, double budget_share) const {
     const double trial_s = budget_share * budget_s_ / static_cast<double>(trial_count + 1) -
@@ -171,9 +222,10 @@ class InputInfluence::Planner {
     }
   }
 
-  const InputInfluence& influence_;
+  InputInfluence& influence_;
   std::vector<Input>& inputs_;
   InputTrials& trials_;
+  InfluenceEffort effort_;
   double budget_s_;
   bool are_rates_predicted_ = true;
   bool are_repairs_predicted_ = true;
@@ -183,7 +235,7 @@ std::optional<InputInfluence> InputInfluence::measure(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& nominal,
     const Estimates& estimates, const SimulatedEventFilter& trim,
     const std::vector<TrialMeasure>& measures, std::vector<VariedInput> inputs,
-    const std::function<void(double)>& progress) {
+    InfluenceEffort effort, const std::function<void(double)>& progress) {
   const System& system = loaded.topology->system();
   InputInfluence influence;
   influence.model_ = &*system.model;
@@ -193,9 +245,13 @@ std::optional<InputInfluence> InputInfluence::measure(
   for (const TrialMeasure& measure : measures) {
     influence.scalings_.emplace_back(*system.model, campaign, estimates.services[measure.service]);
   }
+  influence.exponents_.assign(measures.size(), 1.0);
+  if (effort == InfluenceEffort::no_trials) return influence;
   InputTrials trials(loaded, campaign, nominal, trim, measures);
-  Planner planner(influence, trials,
-                  std::max(kStageCpuBudget_s / 4, estimated_cpu_s(system, nominal)));
+  const double nominal_s = estimated_cpu_s(system, nominal);
+  Planner planner(influence, trials, effort,
+                  std::max(side_work_budget_s(nominal_s),
+                           effort == InfluenceEffort::ranking ? nominal_s : 0.0));
   if (progress) progress(0.0);
   if (!planner.check_predictions() || !planner.simulate_other_inputs(progress)) return std::nullopt;
   return influence;
@@ -254,7 +310,7 @@ double InputInfluence::ratio(std::size_t measure, std::span<const double> factor
               : factors[i];
     }
   }
-  return from_trials * scalings_[measure].ratio(by_mode);
+  return from_trials * std::pow(scalings_[measure].ratio(by_mode), exponents_[measure]);
 }
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// The influence of each input on each service, at about the cost of the simulation itself.
+// The influence of each input on each service, from one simulation and a few trials.
 //
 // Failure rates and repair times get theirs from the causes of that simulation (cause_scaling.hpp).
 // One trial with all rates changed checks this prediction, and one with all repair times. Other
@@ -30,17 +30,22 @@ struct VariedInput {
 /// Varies an input between the ends of its uncertainty range.
 VariedInput varied_over_range(const UncertaintyRange& range);
 
+/// How much the trials may cost.
+enum class InfluenceEffort : std::uint8_t {
+  no_trials,  ///< only failure rates and repair times get an influence
+  range,      ///< `side_work_budget_s`, which is enough for a range over all inputs
+  ranking,    ///< a few times the nominal outcome, to tell the largest influences apart
+};
+
 class InputInfluence {
  public:
   /// Returns nullopt if interrupted, or if even the fewest trials would take over a minute.
   /// `estimates` belongs to `nominal`, and has causes. `loaded` must outlive the result.
-  static std::optional<InputInfluence> measure(const LoadResult& loaded, const Campaign& campaign,
-                                               const CampaignOutcome& nominal,
-                                               const Estimates& estimates,
-                                               const SimulatedEventFilter& trim,
-                                               const std::vector<TrialMeasure>& measures,
-                                               std::vector<VariedInput> inputs,
-                                               const std::function<void(double share)>& progress);
+  static std::optional<InputInfluence> measure(
+      const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& nominal,
+      const Estimates& estimates, const SimulatedEventFilter& trim,
+      const std::vector<TrialMeasure>& measures, std::vector<VariedInput> inputs,
+      InfluenceEffort effort, const std::function<void(double share)>& progress);
 
   /// False if the topology is invalid with that value of the input.
   bool is_valid(std::size_t input, std::size_t end) const {
@@ -64,6 +69,8 @@ class InputInfluence {
 
   std::vector<Input> inputs_;
   std::vector<CauseScaling> scalings_;  ///< by measure
+  /// By measure: the power to which the prediction is raised, so that it agrees with its checks.
+  std::vector<double> exponents_;
   const Model* model_ = nullptr;
   Campaign campaign_;
 };

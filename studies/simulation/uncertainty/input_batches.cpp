@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "studies/simulation/estimate/cpu_time.hpp"
 #include "studies/simulation/rare_events/sampling/branches.hpp"
 #include "studies/simulation/run/runner.hpp"
 
@@ -56,6 +57,8 @@ bool InputBatches::extend(std::uint32_t batch_count, const std::atomic<bool>& ca
   if (runs_per_batch_.rare_event > 0) driver_.request_rare_event_blocks(batch_count);
   return run_drivers({&driver_}, {.threads = 1, .interrupted = &cancelled});
 }
+
+double InputBatches::cpu_s() const { return estimated_cpu_s(*driver_.design().system, outcome()); }
 
 const std::vector<double>& InputBatches::unavailabilities(std::size_t service,
                                                           bool of_rare_events) const {

@@ -31,6 +31,7 @@ class InputBatches {
   bool extend(std::uint32_t batch_count, const std::atomic<bool>& cancelled);
 
   const CampaignOutcome& outcome() const { return driver_.outcome(); }
+  double cpu_s() const;
   /// Returns the unavailability of `service` in each batch. Without a plan, it is that of the plain
   /// runs in either case.
   const std::vector<double>& unavailabilities(std::size_t service, bool of_rare_events) const;

@@ -17,7 +17,6 @@ constexpr std::size_t kMinBatchesForError = 4;
 constexpr std::uint64_t kMinPlainRunsWithDowntime = 300;
 constexpr double kMinShareSeenByPlainRuns = 0.7;
 constexpr double kCpuPerAdaptedPlan_s = 0.005;
-constexpr double kTolerableExcessOfCpu = 2.0;  // of a batch, as a factor on its estimate
 
 /// True if the plain runs saw most of the downtime, and often. They are then far cheaper.
 bool are_plain_runs_enough(const CampaignOutcome& nominal, std::size_t service) {
@@ -51,12 +50,6 @@ InputTrials::InputTrials(const LoadResult& loaded, const Campaign& campaign,
   cpu_per_batch_s_ = estimated_cpu_s(topology.system(), nominal, runs_per_batch_);
   cpu_per_load_s_ = estimated_load_cpu_s(topology) +
                     (runs_per_batch_.rare_event > 0 ? kCpuPerAdaptedPlan_s : 0.0);
-  // The first runs of a block follow the most excursions, so a short batch can cost much more.
-  if (runs_per_batch_.rare_event > 0) {
-    const std::atomic<bool> never(false);
-    simulate(trials_.front(), 1, campaign.interrupted != nullptr ? *campaign.interrupted : never);
-    update_cpu_per_batch({0}, campaign.steady_state ? 1.0 : kTolerableExcessOfCpu);
-  }
 }
 
 InputTrials::Id InputTrials::add(std::map<std::uint32_t, std::string> text_by_offset,
@@ -71,15 +64,15 @@ InputTrials::Id InputTrials::add(std::map<std::uint32_t, std::string> text_by_of
   return trials_.size() - 1;
 }
 
-/// Other inputs, such as longer repairs, can make the branches far more costly.
-void InputTrials::update_cpu_per_batch(const std::vector<Id>& trials, double tolerable_excess) {
+/// Other inputs, such as longer repairs, can make a batch far more costly.
+void InputTrials::update_cpu_per_batch(const std::vector<Id>& trials) {
   double cpu_s = 0.0;
   double batches = 0.0;
   for (const Id id : trials) {
-    cpu_s += trials_[id].rare_event_cpu_s;
+    cpu_s += trials_[id].cpu_s;
     batches += static_cast<double>(trials_[id].batch_count);
   }
-  if (cpu_s > tolerable_excess * batches * cpu_per_batch_s_) cpu_per_batch_s_ = cpu_s / batches;
+  if (batches > 0) cpu_per_batch_s_ = cpu_s / batches;
 }
 
 bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
@@ -90,7 +83,7 @@ bool InputTrials::extend(std::vector<Id> trials, std::size_t batch_count) {
   };
   if (!run_parallel_tasks(trials.size(), campaign_.threads, campaign_.interrupted, simulate_one))
     return false;
-  update_cpu_per_batch(trials, kTolerableExcessOfCpu);
+  update_cpu_per_batch(trials);
   return true;
 }
 
@@ -105,7 +98,7 @@ void InputTrials::simulate(Trial& trial, std::size_t batch_count,
   // for rare events is too costly to repeat, though.
   const bool is_worth_keeping = trial.batch_count > 0 || runs_per_batch_.rare_event > 0;
   trial.batch_count = batch_count;
-  trial.rare_event_cpu_s = rare_event_cpu_s(trial.batches->outcome());
+  trial.cpu_s = trial.batches->cpu_s();
   trial.means.clear();
   for (const TrialMeasure& measure : measures_) {
     trial.means.push_back(

@@ -38,6 +38,7 @@ class InputTrials {
 
   /// Returns nullopt if the trial's topology is invalid. `measure` indexes the constructor's list.
   std::optional<TrialRatio> ratio(Id trial, std::size_t measure) const;
+  bool uses_rare_events() const { return runs_per_batch_.rare_event > 0; }
   /// Estimated from counts of events, so they are the same on every machine.
   double cpu_per_batch_s() const { return cpu_per_batch_s_; }
   double cpu_per_load_s() const { return cpu_per_load_s_; }
@@ -50,12 +51,12 @@ class InputTrials {
     std::size_t batch_count = 0;
     std::vector<std::vector<double>> means = {};  ///< by measure, then by batch
     std::unique_ptr<InputBatches> batches = {};   ///< null: `extend` simulates from batch 0
-    double rare_event_cpu_s = 0.0;                ///< estimated, of all its batches
+    double cpu_s = 0.0;                           ///< estimated, of all its batches
   };
   /// Returns null if the trial's topology is invalid.
   std::unique_ptr<InputBatches> load(const Trial& trial, const std::atomic<bool>& cancelled) const;
   void simulate(Trial& trial, std::size_t batch_count, const std::atomic<bool>& cancelled) const;
-  void update_cpu_per_batch(const std::vector<Id>& trials, double tolerable_excess);
+  void update_cpu_per_batch(const std::vector<Id>& trials);
 
   const LoadResult& loaded_;
   Campaign campaign_;

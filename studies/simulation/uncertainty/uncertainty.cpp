@@ -199,7 +199,7 @@ class RunsPerSampleChooser {
   const CampaignOutcome& nominal_;
 };
 
-/// Returns nullopt if the samples would take longer than `outcome` did, or on an interrupt.
+/// Returns nullopt if the samples would exceed the budget for side work, or on an interrupt.
 std::optional<InputUncertainty> sample_if_affordable(const LoadResult& loaded,
                                                      const InputSampler& sampler,
                                                      const CampaignOutcome& outcome,
@@ -211,8 +211,8 @@ std::optional<InputUncertainty> sample_if_affordable(const LoadResult& loaded,
   const RunsPerSampleChooser chooser(topology, sampler, outcome);
   const auto is_affordable = [&](RunsPerSample runs, double budget_factor) {
     return kDefaultInputSamples * chooser.cpu_per_sample_s(runs) <=
-           std::max(kStageCpuBudget_s / 2,
-                    budget_factor * estimated_cpu_s(topology.system(), outcome));
+           std::max(kStageCpuBudget_s / 2, budget_factor * side_work_budget_s(estimated_cpu_s(
+                                                               topology.system(), outcome)));
   };
   RunsPerSample runs = chooser.minimum();
   InputSampleResults results;
@@ -244,8 +244,15 @@ std::optional<InputUncertainty> predict_from_influences(
   std::vector<VariedInput> inputs;
   for (const UncertaintyRange& range : topology.uncertainty_ranges)
     inputs.push_back(varied_over_range(range));
+  // No summary shows the range of a negligible downtime.
+  const bool is_negligible = std::ranges::all_of(measures, [&](const TrialMeasure& measure) {
+    const ServiceEstimates& service = estimates.services[measure.service];
+    return is_negligible_unavailability(service.unavailability.value) &&
+           is_negligible_unavailability(failed_request_share(service).value_or(Estimate{}).value);
+  });
   const std::optional<InputInfluence> influence = InputInfluence::measure(
-      loaded, campaign, outcome, estimates, trim, measures, inputs, progress);
+      loaded, campaign, outcome, estimates, trim, measures, inputs,
+      is_negligible ? InfluenceEffort::no_trials : InfluenceEffort::range, progress);
   if (!influence) return std::nullopt;
   for (std::size_t i = 0; i < inputs.size(); ++i) {
     if (!influence->is_valid(i, 0) || !influence->is_valid(i, 1)) return std::nullopt;

@@ -82,7 +82,7 @@ services: {s: {from: users, through: g, workload: {reads: 100/s}}}
   const auto offset = static_cast<std::uint32_t>(loaded.source.text().find("10d"));
   const std::optional<InputInfluence> influence =
       InputInfluence::measure(loaded, campaign, result.outcome, result.estimates, {}, {{0, false}},
-                              {{offset, {"5d", "20d"}, {0.5, 2.0}}}, {});
+                              {{offset, {"5d", "20d"}, {0.5, 2.0}}}, InfluenceEffort::ranking, {});
   EXPECT_NEAR(influence ? influence->ratio(0, std::vector{0.5}) : 0.0, 4.0, 0.4);
 }
 
