@@ -86,6 +86,11 @@ void DesignCache::apply_plan_settings(const Topology& topology, Campaign& campai
       loaded_study_.texts.rare_event_sampling_disabled ? Effort::fixed_runs : Effort::thorough;
   campaign.runs = max_runs_;
   campaign.precision = study().plan_settings.precision;
+  // A report repeats the plan for each changed input, and needs only its choice.
+  if (study().perturbation && campaign.effort == Effort::thorough) {
+    campaign.effort = Effort::sweep;
+    campaign.precision = kDefaultPrecision;
+  }
   campaign.precision_measure = Campaign().precision_measure;
   campaign.horizon_s = horizon_.length_s();
   campaign.judges_each_year = true;

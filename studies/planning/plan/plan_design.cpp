@@ -5,6 +5,7 @@
 #include <functional>
 #include <stdexcept>
 
+#include "studies/simulation/estimate/cpu_time.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/estimate/permanent_loss.hpp"
@@ -12,6 +13,8 @@
 
 namespace nines {
 namespace {
+
+constexpr double kFirstRareEventBlocksOfPlan = 2.0;
 
 /// Returns the assumed size of a write loss that no run has observed: the writes offered during the
 /// longest mean repair time or the longest mean replication lag, whichever is longer.
@@ -33,7 +36,14 @@ void PlanScheduler::DesignState::request_blocks_up_to(std::uint32_t total) {
   const auto limit = static_cast<std::uint32_t>(result->design().campaign.runs / kRunsPerBlock);
   requested_block_count = std::max(requested_block_count, std::min(total, limit));
   result->request_plain_runs(std::uint64_t{requested_block_count} * kRunsPerBlock);
-  if (uses_rare_event_sampling) result->request_rare_event_blocks(requested_block_count);
+  if (!uses_rare_event_sampling) return;
+  // A block with branches can cost a hundred plain ones, and the first few often decide.
+  const CampaignOutcome& outcome = result->outcome();
+  const auto done = static_cast<double>(outcome.rare_event_blocks);
+  const double growth =
+      done > 0 ? std::max(2.0, kCaveatCpuBudget_s / rare_event_cpu_s(outcome)) : 0;
+  result->request_rare_event_blocks(static_cast<std::uint64_t>(std::min<double>(
+      requested_block_count, std::max(kFirstRareEventBlocksOfPlan, growth * done))));
 }
 
 void PlanScheduler::DesignState::request_rare_event_check(std::uint32_t min_blocks) {

@@ -228,7 +228,8 @@ void PlanScheduler::request_blocks_for_assessment(DesignState& design, bool is_c
   design.request_rare_event_check(kMinRareEventBlocks);
   if (!designs_.study().search) return;
   const double affordable_blocks = design.block_count() * kCaveatCpuBudget_s /
-                                   estimated_cpu_s(*compiled.system, result.summary());
+                                   estimated_cpu_s(*compiled.system, result.outcome());
+  if (affordable_blocks < design.block_count() + 1) return;
   design.request_blocks_up_to(static_cast<std::uint32_t>(
       std::min(affordable_blocks, kMaxGrowthOfScreeningRuns * screening_block_count_)));
 }

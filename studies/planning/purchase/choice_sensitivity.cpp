@@ -52,12 +52,12 @@ bool is_decided_by_downtime(const PurchaseAnalysis& purchase, const CandidateDes
          });
 }
 
-/// Raises the `influence` of each input to what one simulation of `design` shows.
+/// Raises the `influence` of each input to what a brief simulation of `design` shows.
 void add_influences(const LoadResult& design, const PurchaseAnalysisOptions& options,
                     PurchaseAnalysis& purchase) {
   Campaign campaign = default_campaign(*design.topology);
   campaign.measure_options = {};
-  campaign.effort = Effort::standard;
+  campaign.effort = Effort::screening;
   campaign.seed = purchase.seed;
   campaign.threads = options.workers.threads;
   campaign.interrupted = options.workers.interrupted;
