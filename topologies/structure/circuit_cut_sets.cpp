@@ -12,6 +12,8 @@ namespace {
 constexpr std::size_t kMaxCircuitCutOrder = 8;  // all subsets of a cut set are looked up
 /// A gate may combine this many pairs of sets, which takes a fraction of a second.
 constexpr std::size_t kMaxCombinationsPerGate = 200'000;
+/// With more sets in its gates, as in a large pool, the service is unlikely to have few enough.
+constexpr std::size_t kMaxSetsPerListedSet = 20;
 
 using CutList = std::vector<ElementSet>;
 
@@ -95,9 +97,11 @@ std::optional<std::vector<ElementSet>> find_cuts_of_circuit(const StructureFunct
   if (service == circuit.never()) return std::nullopt;
   std::vector<CutList> cuts(circuit.size());
   for (ConditionCircuit::Id id = 0; id < circuit.always(); ++id) cuts[id] = {{id}};
+  std::size_t set_count = 0;
   for (ConditionCircuit::Id id = circuit.never() + 1; id <= service; ++id) {
     std::optional<CutList> found = cuts_of_gate(circuit[id], cuts, max_order);
-    if (!found) return std::nullopt;
+    if (!found || (set_count += found->size()) > kMaxSetsPerListedSet * max_sets + 2 * id)
+      return std::nullopt;
     cuts[id] = std::move(*found);
   }
   if (cuts[service].size() >= max_sets) return std::nullopt;

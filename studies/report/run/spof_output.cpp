@@ -9,7 +9,9 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "models/compiled/pool_layout.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/report/run/cut_set_rows.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
@@ -115,39 +117,60 @@ std::string cut_set_list_remark(const StructuralAnalysis& s) {
   return cuts.is_complete ? "  complete list" : "  larger cut sets were not searched for";
 }
 
-std::string more_sets_line(const MinimalCutOrPathSets& list, const AnsiStyle& style) {
+std::string more_sets_line(const MinimalCutOrPathSets& list, std::size_t shown,
+                           const AnsiStyle& style) {
   return style.and_n_more_line(
-      list.sets.size(), kMaxSpofRows,
+      list.sets.size(), shown,
       list.is_truncated ? " in --json; the list is truncated" : "; --json lists all");
+}
+
+/// States the cut sets of the service's pools, which are too many to list.
+std::string format_pool_rules(const Topology& topology, const StructuralAnalysis& s) {
+  std::string out;
+  for (const TopologyGroup& group : topology.groups) {
+    if (!group.pool_layout || group.pool_layout->blocks() ||
+        !std::ranges::contains(s.basic_events, group.members.front().index, &BasicEvent::component))
+      continue;
+    const RedundancyScheme& scheme = group.pool_layout->scheme();
+    out += fmt::format("    {}: any {} of the {} disks of a placement group, or their hosts\n",
+                       group.name, scheme.width() - scheme.min_healthy + 1, scheme.width());
+  }
+  return out;
 }
 
 std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& s,
                             const AnsiStyle& style) {
   const bool has_probability = s.why_no_probabilities.empty();
-  std::vector<std::size_t> order(s.cut_sets.sets.size());
-  for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-  if (has_probability) {
-    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
-      return s.cut_probability[a] > s.cut_probability[b];
-    });
-  }
+  std::vector<std::string> names;
+  for (std::uint32_t e = 0; e < s.basic_events.size(); ++e)
+    names.push_back(strip_failure_domain_prefix(element_name(s, e)));
+  std::vector<CutSetRow> rows = cut_set_rows(s.cut_sets.sets, names, kMaxSpofRows);
+  const auto probability_of = [&](const CutSetRow& row) {
+    double sum = 0.0;
+    for (const std::size_t i : row.sets) sum += s.cut_probability[i];
+    return sum;
+  };
+  if (has_probability) std::ranges::stable_sort(rows, std::greater<>(), probability_of);
   std::string out = style.heading(
       fmt::format("minimal cut sets up to size {}", result.max_cut_order), cut_set_list_remark(s));
-  if (!order.empty()) {
+  if (!rows.empty()) {
     out +=
         "  " +
         style.faint(fmt::format("the service is down if all components in any one row are down{}",
                                 has_probability ? " (probability on the left)" : "")) +
         "\n";
   }
-  for (const std::size_t i : first_n(order, kMaxSpofRows)) {
+  if (s.cut_sets.is_truncated) out += format_pool_rules(result.topology, s);
+  std::size_t shown = 0;
+  for (const CutSetRow& row : first_n(rows, kMaxSpofRows)) {
     out += "  " +
-           (has_probability ? fmt::format("{:>13}  ", format_number(s.cut_probability[i]))
+           (has_probability ? fmt::format("{:>13}  ", format_number(probability_of(row)))
                             : std::string("  ")) +
-           format_element_set(s, s.cut_sets.sets[i]) + "\n";
+           row.text + "\n";
+    shown += row.sets.size();
   }
-  out += more_sets_line(s.cut_sets, style);
-  if (order.empty()) out += "  none\n";
+  out += more_sets_line(s.cut_sets, shown, style);
+  if (rows.empty()) out += "  none\n";
   return out;
 }
 
@@ -374,7 +397,7 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
                          "  the service is up if all components in any one row are up");
     for (const ElementSet& path : first_n(s.path_sets->sets, kMaxSpofRows))
       out += "  " + format_element_set(s, path, ", ") + "\n";
-    out += more_sets_line(*s.path_sets, style);
+    out += more_sets_line(*s.path_sets, kMaxSpofRows, style);
   }
   if (!s.importance.empty()) out += format_importance(s, style);
   return out;

@@ -15,7 +15,7 @@ groups:
 services: {s: {from: users, through: [lb, web]}}
 )";
   const std::string text = run_on_topology("spof", yaml).stdout_text;
-  for (const char* part : {"lb-1 + lb-2", "lb-1 + lb-3", "lb-2 + lb-3", "the list is truncated"})
+  for (const char* part : {"any 2 of the 3 lb-*", "the list is truncated"})
     EXPECT_NE(text.find(part), std::string::npos) << part << text;
 }
 
