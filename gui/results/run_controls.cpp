@@ -155,8 +155,8 @@ void RunControls::refresh_from_job_state() {
       : state == SimulationJob::State::paused
           ? tr("paused at %1 runs").arg(format_rounded_integer(runs_done))
       : end_is_unknown
-          ? tr("%1 runs").arg(format_rounded_integer(runs_done))
-          : tr("%1 runs, %2 left")
+          ? tr("provisional: %1 runs").arg(format_rounded_integer(runs_done))
+          : tr("provisional: %1 runs, %2 left")
                 .arg(format_rounded_integer(runs_done),
                      format_duration(job_.elapsed_s() * (runs_planned - runs_done) / runs_done)));
 }

@@ -4056,12 +4056,12 @@
         <translation>%1회에서 일시 정지</translation>
     </message>
     <message>
-        <source>%1 runs</source>
-        <translation>실행 %1회</translation>
+        <source>provisional: %1 runs</source>
+        <translation>잠정 결과: 실행 %1회</translation>
     </message>
     <message>
-        <source>%1 runs, %2 left</source>
-        <translation>실행 %1회, %2 남음</translation>
+        <source>provisional: %1 runs, %2 left</source>
+        <translation>잠정 결과: 실행 %1회, %2 남음</translation>
     </message>
 </context>
 <context>

@@ -49,14 +49,13 @@ void StatusLine::show(const Campaign& campaign, const Progress& progress) {
       static_cast<double>(progress.runs_done) / static_cast<double>(progress.max_runs);
   if (campaign.time_limit_s)
     fraction_done = std::max(fraction_done, seconds_elapsed / *campaign.time_limit_s);
-  constexpr int kBarWidth = 30;
+  constexpr int kBarWidth = 10;
   const int filled = static_cast<int>(std::floor(std::min(1.0, fraction_done) * kBarWidth));
   std::string bar;
   for (int i = 0; i < kBarWidth; ++i) bar += i < filled ? "━" : "╌";
   const std::string remaining_text =
-      progress.rare_event_runs ? fmt::format("and {} with rare-event sampling",
-                                             report::format_integer(*progress.rare_event_runs))
-      : campaign.precision     ? "until the target precision is reached"
+      progress.rare_event_runs ? "and rare events"
+      : campaign.precision     ? "until precise"
                                : report::format_duration(seconds_elapsed * (1.0 - fraction_done) /
                                                          std::max(fraction_done, 1e-9)) +
                                  " left";
@@ -72,7 +71,25 @@ void StatusLine::show(const std::string& text, std::optional<double> fraction_do
   const std::string percent_text =
       fraction_done ? style_.good(fmt::format("{:3.0f} % ", 100.0 * *fraction_done))
                     : std::string();
-  draw(percent_text + text);
+  draw(percent_text + text + figure_);
+}
+
+void StatusLine::update_provisional_figure(const std::function<CampaignResult()>& result_so_far) {
+  constexpr int kWaitPerUpdateTime = 10;
+  const Clock::time_point start = Clock::now();
+  if (!is_redraw_due() || start < next_figure_time_) return;
+  set_provisional_figure(result_so_far().estimates);
+  next_figure_time_ = start + kWaitPerUpdateTime * (Clock::now() - start);
+}
+
+void StatusLine::set_provisional_figure(const Estimates& estimates) {
+  double most_s = 0.0;
+  for (const ServiceEstimates& service : estimates.services) {
+    if (!service.parent_service_index) most_s = std::max(most_s, service.downtime_per_year_s.value);
+  }
+  figure_ = most_s > 0
+                ? fmt::format("  provisional: {} down a year", report::format_duration(most_s))
+                : "  provisional: no downtime yet";
 }
 
 void StatusLine::draw(const std::string& text) {

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <string>
 #include <thread>
 
 #include "studies/report/format/text.hpp"
-#include "studies/simulation/estimate/campaign.hpp"
+#include "studies/simulation/run/run_result.hpp"
 
 namespace nines::cli {
 
@@ -26,6 +27,10 @@ class StatusLine {
   void show(const std::string& text, std::optional<double> fraction_done);
   /// Shows a progress bar for the runs of `campaign`, timed from the construction of this object.
   void show(const Campaign& campaign, const Progress& progress);
+  /// Adds the downtime so far to every later text. Calls `result_so_far` only now and then, so that
+  /// it takes at most a tenth of the time.
+  void update_provisional_figure(const std::function<CampaignResult()>& result_so_far);
+  void set_provisional_figure(const Estimates& estimates);
   /// Returns a callback that forwards to `show`. It must not outlive this object.
   auto progress_callback() {
     return [this](const std::string& text, std::optional<double> fraction_done) {
@@ -49,6 +54,8 @@ class StatusLine {
   bool is_drawn_ = false;
   Clock::time_point start_time_ = Clock::now();
   Clock::time_point last_draw_time_ = start_time_;
+  std::string figure_;
+  Clock::time_point next_figure_time_ = start_time_ + std::chrono::milliseconds(200);
   std::jthread counter_;  ///< joined before anything else draws
 };
 

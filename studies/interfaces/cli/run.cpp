@@ -274,9 +274,11 @@ std::string html_report(const RunOptions& options, const LoadedInput& input,
 std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& options,
                                                            const LoadResult& loaded,
                                                            const Campaign& campaign,
-                                                           const CampaignOutcome& outcome) {
+                                                           const CampaignResult& result) {
   if (interrupted_exit_code() != 0) return std::nullopt;
+  const CampaignOutcome& outcome = result.outcome;
   StatusLine status(options.output);
+  status.set_provisional_figure(result.estimates);
   const auto unless_interrupted = [](std::optional<InputUncertainty> uncertainty) {
     if (interrupted_exit_code() == 0) return uncertainty;
     report::print_stderr(
@@ -432,10 +434,12 @@ int execute_run(const RunOptions& options) {
   if (!options.report_path.empty()) check_report_option(options);
   const auto backtest = check_against_history(options, *topology, system, campaign);
   StatusLine status(options.output, "simulating");
-  CampaignResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
-    disable_forced_exit();
-    status.show(campaign, progress);
-  });
+  CampaignResult result =
+      simulate(*topology, campaign, [&](const Progress& progress, const auto& so_far) {
+        disable_forced_exit();
+        if (!campaign.measure_options.until_first_outage) status.update_provisional_figure(so_far);
+        status.show(campaign, progress);
+      });
   const double elapsed_s = status.elapsed_s();
   status.clear();
 
@@ -444,7 +448,7 @@ int execute_run(const RunOptions& options) {
   const CampaignOutcome& outcome = result.outcome;
   const Assessment& estimates = result.estimates;
   const std::optional<InputUncertainty> uncertainty =
-      estimate_input_uncertainty(options, loaded, campaign, outcome);
+      estimate_input_uncertainty(options, loaded, campaign, result);
   report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;

@@ -62,6 +62,14 @@ TEST(Cli, CLOCK_CountsTheSecondsUntilTheFirstRunEnds) {
   EXPECT_EQ(std::system(command.c_str()), 0);
 }
 
+TEST(Cli, CLOCK_ShowsAProvisionalFigureWhileItSimulates) {
+  const std::string command = fmt::format(
+      "NINES_PROGRESS=always {} run checkout --time-limit 2s 2>&1 | "
+      "grep -q 'provisional: .* down a year'",
+      nines_executable_path());
+  EXPECT_EQ(std::system(command.c_str()), 0);
+}
+
 TEST(Cli, WritesMachineReadableCsv) {
   const CommandResult r = run_nines_cli("run one-server --runs 200 --csv");
   EXPECT_EQ(r.exit_code, 0) << r.stderr_text;
