@@ -178,9 +178,11 @@ bool meets_default_stopping_rule(const System& system, double spent_s, Estimates
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
     if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
   }
-  const double growth = required_sample_growth_factor(
-      estimates, precision_worth_waiting_for(kDefaultPrecision, spent_s, kDesignCpuBudget_s / 2));
-  return growth <= 1.0 || (can_foresee && growth * spent_s > kSlowDesignCpuBudget_s);
+  const double precision =
+      precision_worth_waiting_for(kDefaultPrecision, spent_s, kDesignCpuBudget_s / 2);
+  if (required_sample_growth_factor(estimates, precision) <= 1.0) return true;
+  return can_foresee && required_sample_growth_factor(estimates, kDefaultPrecision) * spent_s >
+                            kSlowDesignCpuBudget_s;
 }
 
 /// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An

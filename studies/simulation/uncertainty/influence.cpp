@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <ranges>
 #include <utility>
 
 #include "engine/base/lists.hpp"
@@ -22,9 +21,6 @@ constexpr std::array kBudgetSharesOfRefinements{0.45, 1.5, 4.0};
 constexpr double kMaxTrialError = 0.08;
 constexpr double kCpuOfSlowBatch_s = 0.02;
 constexpr double kMinBatchesPerTrial = 4.0;
-// The results of rare-event sampling are too skewed for fewer to refute a prediction.
-constexpr std::size_t kMinRareEventBatchesOfCheck = 16;
-constexpr double kMinRatioToCalibrate = 1.2;
 constexpr double kMaxBatchesPerTrial = 2'048.0;
 constexpr std::ptrdiff_t kMaxRefinedInputs = 3;
 // A check fails, or an influence counts, if it exceeds its threshold here and is also significant.
@@ -78,9 +74,6 @@ class InputInfluence::Planner {
       checks.emplace_back(of_repairs ? &are_repairs_predicted_ : &are_rates_predicted_, factors);
     }
     if (!extend(ids, kBudgetShareOfChecks)) return false;
-    if (effort_ == InfluenceEffort::range && trials_.uses_rare_events() &&
-        affordable_batches(ids.size(), kBudgetShareOfChecks) < kMinRareEventBatchesOfCheck)
-      return true;
     for (std::size_t c = 0; c < checks.size(); ++c) {
       for (std::size_t m = 0; m < influence_.scalings_.size(); ++m) {
         const std::optional<TrialRatio> trial = trials_.ratio(ids[c], m);
@@ -89,9 +82,6 @@ class InputInfluence::Planner {
           *checks[c].first = false;
       }
     }
-    if (effort_ == InfluenceEffort::range && !can_afford_trials_of_all() &&
-        calibrate(ids, checks | std::views::values | std::ranges::to<std::vector>()))
-      are_rates_predicted_ = are_repairs_predicted_ = true;
     return true;
   }
 
@@ -127,36 +117,6 @@ class InputInfluence::Planner {
   bool extend(const std::vector<InputTrials::Id>& ids, double budget_share) {
     return (!trials_.uses_rare_events() || trials_.extend(ids, 1)) &&
            trials_.extend(ids, affordable_batches(ids.size(), budget_share));
-  }
-
-  bool can_afford_trials_of_all() const {
-    const auto count = static_cast<double>(
-        std::ranges::count_if(inputs_, [&](const Input& input) { return needs_trials(input); }));
-    return 2.0 * count * kMinRareEventBatchesOfCheck * trials_.cpu_per_batch_s() <= budget_s_;
-  }
-
-  /// Fits the predictions to the checks, in place of a trial for each input. Returns false if a
-  /// check has no result, or if the predictions are too small to be scaled.
-  bool calibrate(const std::vector<InputTrials::Id>& ids,
-                 const std::vector<std::vector<double>>& factors) {
-    if (are_rates_predicted_ && are_repairs_predicted_) return true;
-    std::vector<double> exponents;
-    for (std::size_t m = 0; m < influence_.scalings_.size(); ++m) {
-      double measured = 1.0;
-      double predicted = 1.0;
-      for (std::size_t c = 0; c < ids.size(); ++c) {
-        const std::optional<TrialRatio> trial = trials_.ratio(ids[c], m);
-        if (!trial) return false;
-        const double expected = influence_.ratio(m, factors[c]);
-        measured *= differs(*trial, expected, kToleratedPredictionError) ? trial->value : expected;
-        predicted *= expected;
-      }
-      if (measured != predicted && std::min(measured, predicted) < kMinRatioToCalibrate)
-        return false;
-      exponents.push_back(measured == predicted ? 1.0 : std::log(measured) / std::log(predicted));
-    }
-    influence_.exponents_ = std::move(exponents);
-    return true;
   }
 
   /// The trial with the nominal inputs needs as many batches as the others.
@@ -222,7 +182,7 @@ class InputInfluence::Planner {
     }
   }
 
-  InputInfluence& influence_;
+  const InputInfluence& influence_;
   std::vector<Input>& inputs_;
   InputTrials& trials_;
   InfluenceEffort effort_;
@@ -245,13 +205,11 @@ std::optional<InputInfluence> InputInfluence::measure(
   for (const TrialMeasure& measure : measures) {
     influence.scalings_.emplace_back(*system.model, campaign, estimates.services[measure.service]);
   }
-  influence.exponents_.assign(measures.size(), 1.0);
   if (effort == InfluenceEffort::no_trials) return influence;
   InputTrials trials(loaded, campaign, nominal, trim, measures);
-  const double nominal_s = estimated_cpu_s(system, nominal);
+  // With less, the trials' noise would move the end of a range by a factor of two.
   Planner planner(influence, trials, effort,
-                  std::max(side_work_budget_s(nominal_s),
-                           effort == InfluenceEffort::ranking ? nominal_s : 0.0));
+                  std::max(kStageCpuBudget_s / 4, estimated_cpu_s(system, nominal)));
   if (progress) progress(0.0);
   if (!planner.check_predictions() || !planner.simulate_other_inputs(progress)) return std::nullopt;
   return influence;
@@ -310,7 +268,7 @@ double InputInfluence::ratio(std::size_t measure, std::span<const double> factor
               : factors[i];
     }
   }
-  return from_trials * std::pow(scalings_[measure].ratio(by_mode), exponents_[measure]);
+  return from_trials * scalings_[measure].ratio(by_mode);
 }
 
 }  // namespace nines

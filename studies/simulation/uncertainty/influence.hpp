@@ -33,7 +33,7 @@ VariedInput varied_over_range(const UncertaintyRange& range);
 /// How much the trials may cost.
 enum class InfluenceEffort : std::uint8_t {
   no_trials,  ///< only failure rates and repair times get an influence
-  range,      ///< `side_work_budget_s`, which is enough for a range over all inputs
+  range,      ///< as much as the nominal outcome, which is enough for a range over all inputs
   ranking,    ///< a few times the nominal outcome, to tell the largest influences apart
 };
 
@@ -69,8 +69,6 @@ class InputInfluence {
 
   std::vector<Input> inputs_;
   std::vector<CauseScaling> scalings_;  ///< by measure
-  /// By measure: the power to which the prediction is raised, so that it agrees with its checks.
-  std::vector<double> exponents_;
   const Model* model_ = nullptr;
   Campaign campaign_;
 };

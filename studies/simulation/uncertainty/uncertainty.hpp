@@ -65,7 +65,7 @@ InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign&
                                        const SimulatedEventFilter& trim = {},
                                        const CampaignOutcome* nominal = nullptr);
 
-/// Finds the range for an existing outcome, within the budget for side work: like
+/// Finds the range for an existing outcome, at most at about the cost of that outcome: like
 /// `propagate_uncertainty` if enough runs per sample are that cheap, else by influence.hpp. Returns
 /// nullopt if no input has a range, it would take too long, a sample is invalid, or on an
 /// interrupt.

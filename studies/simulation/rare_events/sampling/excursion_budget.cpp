@@ -13,7 +13,7 @@ constexpr double kHarmfulExcursionCpuRatio = 1.5;   // for a kind that causes al
 constexpr double kMaxExcursionCpuRatio = 4.0;
 constexpr double kMinExcursionCpuRatio = 0.5;  // for the most costly runs
 // The ratio falls for runs that take longer than this, since few of them can be afforded.
-constexpr double kCostlyRunCpu_us = 5e3;
+constexpr double kCostlyRunCpu_us = 1e4;
 constexpr double kMaxCopies = 16.0;
 constexpr double kMinBranchShare = 0.05;
 
