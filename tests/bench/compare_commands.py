@@ -1,15 +1,51 @@
 #!/usr/bin/env python3
 """Compares the time to an answer of two nines programs, with default options on one thread.
 
-Prints the CPU time and peak memory of each command, and how many times as fast the new program is.
-The inputs are generated Kubernetes clusters, and any topologies given. nan: stopped or failed.
+For each command, it prints the CPU time, the peak memory and the relative half-width of the
+downtime's interval. nan: stopped, failed, or without such an interval. The programs take turns, so
+that a busy machine slows both alike.
 """
 import argparse
 import json
+import math
 import os
 import pathlib
+import statistics
 import subprocess
 import tempfile
+from typing import NamedTuple
+
+GUESTS = """nines: 1
+components:
+  host-[1..{hosts}]: {{part: server-x86, room: {{memory: 1024GB}}}}
+  vm: {{count: {size}, runs_on: {{hosts: host-*, memory: 16GB, evicted_after: 2min, start: 1min}}}}
+services: {{s: {{through: vm}}}}
+"""
+DISKS = """nines: 1
+components:
+  host-[1..{hosts}]: {{part: server-x86}}
+  osd-[1..{size}]: {{part: hard-disk, disk_size: 12TB, runs_on: {{hosts: host-*, moves: false}}}}
+groups:
+  ceph: {{policy: pool, members: osd-*, parity: 2, set_size: 6, data: {terabytes}TB,
+         rebuild: 60MB/s}}
+services: {{s: {{through: ceph}}}}
+"""
+SHARDS = """nines: 1
+domains: {{"rack-[1..3]": {{failures: {{power: {{mttf: 10y, mttr: 3h}}}}}}}}
+components:
+  db-[1..9]: {{part: server-x86, domain: {{spread: rack-*}}}}
+groups:
+  store: {{policy: primary_replica, members: db-*, shards: {size}, replicas: 3, failover: 5s,
+          replication: {{mode: asynchronous, lag: 1s}},
+          detection: {{delay: {{down: uniform(5s 15s)}}}}}}
+services: {{s: {{through: store, workload: {{reads: 900/s, writes: 100/s}}}}}}
+"""
+
+
+class Measurement(NamedTuple):
+    cpu_s: float
+    peak_mb: float
+    half_width: float
 
 
 def cluster_json(count: int) -> str:
@@ -32,40 +68,81 @@ def cluster_json(count: int) -> str:
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
 
 
-def measure(program: str, arguments: list[str], limit_s: int) -> tuple[float, float]:
-    """Returns the CPU seconds and the peak megabytes."""
-    process = subprocess.Popen(["timeout", "-s", "KILL", "--foreground", str(limit_s), program,
-                                *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    _, status, usage = os.wait4(process.pid, 0)
-    process.returncode = os.waitstatus_to_exitcode(status)
-    cpu_s = usage.ru_utime + usage.ru_stime
-    return cpu_s if process.returncode == 0 else float("nan"), usage.ru_maxrss / 1024
+def large_commands(folder: pathlib.Path) -> list[list[str]]:
+    """Writes each kind of large input in two sizes, and returns the commands for them."""
+    commands = []
+    for k in 1, 10:
+        texts = {f"{1000 * k}-guests": GUESTS.format(hosts=18 * k, size=1000 * k),
+                 f"{64 * k}-disks": DISKS.format(hosts=8 * k, size=64 * k, terabytes=250 * k),
+                 f"{16 * k}-shards": SHARDS.format(size=16 * k)}
+        for name, text in texts.items():
+            (folder / f"{name}.yaml").write_text(text, encoding="utf-8")
+            commands.append(["run", f"{name}.yaml"])
+        (folder / f"{10 * k}-services.json").write_text(cluster_json(10 * k), encoding="utf-8")
+        commands += [[verb, f"{10 * k}-services.json", f"--nodes={3 * k}"]
+                     for verb in ("run", "spof", "review")]
+    return commands
+
+
+def half_width_of(output: str) -> float:
+    """Returns that of the first service."""
+    downtime = next(iter(json.loads(output)["services"].values()))["downtime_per_year_s"]
+    if not downtime["value"] or downtime["high"] is None:
+        return math.nan
+    return float((downtime["high"] - downtime["low"]) / 2 / downtime["value"])
+
+
+def measure(program: str, command: list[str], folder: pathlib.Path, limit_s: int) -> Measurement:
+    options = ["--json"] if command[0] == "spof" else ["--json", "--threads=1"]
+    with tempfile.TemporaryFile("w+") as output:
+        process = subprocess.Popen(["prlimit", f"--cpu={limit_s}", program, *command, *options],
+                                   cwd=folder, stdout=output, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        if process.returncode != 0:
+            return Measurement(math.nan, usage.ru_maxrss / 1024, math.nan)
+        output.seek(0)
+        return Measurement(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024,
+                           half_width_of(output.read()) if command[0] == "run" else math.nan)
+
+
+def print_row(label: str, old: Measurement, new: Measurement) -> None:
+    cells = "".join(f"{m.cpu_s:8.2f}{m.peak_mb:6.0f}{m.half_width:8.1%}" for m in (old, new))
+    print(f"{label:36}{cells}{new.cpu_s / old.cpu_s:8.2f}", flush=True)
+
+
+def summarise(column: tuple[Measurement, ...]) -> Measurement:
+    widths = [m.half_width for m in column if not math.isnan(m.half_width)]
+    return Measurement(sum(m.cpu_s for m in column), max(m.peak_mb for m in column),
+                       statistics.median(widths) if widths else math.nan)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("old", help="path of the older program")
-    parser.add_argument("new", help="path of the newer program")
-    parser.add_argument("topologies", type=pathlib.Path, nargs="*", help="further files to run")
-    parser.add_argument("--command", default="run", help="what to do with these files")
-    parser.add_argument("--services", type=int, nargs="*", default=[30, 100, 300, 1000])
-    parser.add_argument("--limit", type=int, default=60, help="seconds until a command is stopped")
+    parser.add_argument("old", type=os.path.abspath, help="path of the older program")
+    parser.add_argument("new", type=os.path.abspath, help="path of the newer program")
+    parser.add_argument("topologies", type=os.path.abspath, nargs="*", help="further files to run")
+    parser.add_argument("--parts", nargs="*", choices=["library", "plans", "large"],
+                        default=["library", "plans", "large"])
+    parser.add_argument("--limit", type=int, default=200, help="CPU seconds for each command")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        commands = [[options.command, str(path), "--threads=1"] for path in options.topologies]
-        for count in options.services:
-            path = pathlib.Path(folder, f"{count}-services.json")
-            path.write_text(cluster_json(count))
-            cluster = [str(path), f"--nodes={3 * count // 10}"]
-            commands += [["run", *cluster, "--threads=1"], ["spof", *cluster],
-                         ["review", *cluster, "--threads=1"]]
-        print(f"{'':42}{'old s':>8}{'MB':>6}{'new s':>8}{'MB':>6}{'ratio':>8}")
-        for command in commands:
-            old_s, old_mb = measure(options.old, command, options.limit)
-            new_s, new_mb = measure(options.new, command, options.limit)
-            label = f"{command[0]} {pathlib.Path(command[1]).stem}"
-            print(f"{label:42}{old_s:8.2f}{old_mb:6.0f}{new_s:8.2f}{new_mb:6.0f}"
-                  f"{old_s / new_s:8.1f}", flush=True)
+    examples = json.loads(subprocess.check_output([options.new, "list", "--json"]))
+    print(f"{'':36}{'old s':>8}{'MB':>6}{'±':>8}{'new s':>8}{'MB':>6}{'±':>8}{'new/old':>8}")
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        parts = {"library": [["run", entry["name"]] for entry in examples],
+                 "plans": [["plan", entry["name"]] for entry in examples
+                           if entry["topic"] == "purchases"],
+                 "large": large_commands(folder),
+                 "files": [["run", path] for path in options.topologies]}
+        for part in [*options.parts, "files"]:
+            rows = []
+            for command in parts[part]:
+                rows.append([measure(program, command, folder, options.limit)
+                             for program in (options.old, options.new)])
+                print_row(f"{command[0]} {pathlib.Path(command[1]).stem}", *rows[-1])
+            if rows:
+                print_row(f"{part}: total, and median ±", *map(summarise, zip(*rows)))
 
 
 if __name__ == "__main__":
