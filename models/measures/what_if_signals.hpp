@@ -42,7 +42,7 @@ class WhatIfSignals {
   /// Makes a leaf true whatever its actual value, so that it need not be watched. Call this first.
   void fix_as_true(SignalId leaf) { flags_[index(leaf)] |= kIsFixed; }
   bool is_fixed(SignalId leaf) const { return (flags_[index(leaf)] & kIsFixed) != 0; }
-  /// Returns a signal that has the same result of `find_inputs`: the same one for all of them.
+  /// Returns a key that is equal for signals whose results of `find_inputs` are equal.
   SignalId representative_of(SignalId signal);
   /// Returns what `signal` depends on, and appends its leaves to `leaves`.
   Cone find_inputs(SignalId signal, std::vector<SignalId>& leaves);

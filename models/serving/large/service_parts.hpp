@@ -105,7 +105,8 @@ struct ServiceParts {
     std::vector<std::uint32_t> parts;
     std::vector<std::uint32_t> inputs;  ///< those of the parts and of the loads, and the conditions
   };
-  /// By service. Set only for one that needs at most a quarter of the parts, as a shard does.
+  /// Indexed by service. A small service, such as a shard, is evaluated from its own parts.
+  /// nullopt: the service has a queue or a cache, or uses over a quarter of all parts.
   std::vector<std::optional<LocalService>> local_services;
 };
 

@@ -361,7 +361,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
   StaleSet stale_parts_{parts_.parts.size()};
   /// By part. `update_one` leaves the parts that it has updated in `stale_parts_`.
   std::vector<std::uint8_t> has_new_key_ = std::vector<std::uint8_t>(parts_.parts.size(), 1);
-  bool has_all_stages_ = false;  ///< each has been set once
+  bool has_all_stages_ = false;  ///< every stage has been set at least once
   StaleSet stale_demands_{parts_.routes.size()};
   SumTree<int> whole_graph_conditions_{parts_.condition_count};
   std::vector<Variant> variants_;  ///< by `FailoverTiming`

@@ -30,7 +30,7 @@ enum class Effort : unsigned char {
   /// Like `thorough`, for one of many designs with a precision. A single design gets a minimum of
   /// work, which sharpens its other figures; this one stops as soon as it is precise.
   sweep,
-  screening,  ///< like `standard`, with brief sampling, for one of the many variants of a review
+  screening,  ///< like `standard`, with brief sampling, for side work or a variant of a review
 };
 inline bool samples_rare_events(Effort effort) { return effort >= Effort::standard; }
 /// True if a slow model gets fewer runs, and perhaps no rare-event sampling.

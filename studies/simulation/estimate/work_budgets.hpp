@@ -17,7 +17,7 @@ inline constexpr double kSlowDesignCpuBudget_s = 12.0;
 /// For work that a right answer depends on, such as trying every rare cause, or a search.
 inline constexpr double kCommandCpuBudget_s = 60.0;
 
-/// Side work adds one line to a result, such as the range with input uncertainty.
+/// Side work adds one line to a result, such as the figures with typical values.
 inline constexpr double kShareOfSideWork = 0.25;
 inline double side_work_budget_s(double main_cpu_s) {
   return kShareOfSideWork * std::max(kStageCpuBudget_s, main_cpu_s);
