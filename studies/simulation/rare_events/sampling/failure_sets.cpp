@@ -207,8 +207,10 @@ void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
          "a failure set is not in ascending order");
   if (elements.size() == 1) single_element_impacts_.emplace(impact_index, elements.front());
   for (PoolRisk& risk : pool_risks_) {
+    // A set of whole hosts is listed too, because it may matter for other reasons.
+    const auto is_disk = [&](std::uint32_t e) { return risk.disks_by_carrier.at(e).size() == 1; };
     // Both risks of a pool can have sets of one size.
-    if (is_part_of_pool_risk(elements, risk) &&
+    if (is_part_of_pool_risk(elements, risk) && std::ranges::any_of(elements, is_disk) &&
         (risk.destroyed_pieces > 0 || mode_filter_for_impact(impact_index) == ModeFilter::all))
       return add_unique(risk.sets.impact_indices, impact_index);
   }

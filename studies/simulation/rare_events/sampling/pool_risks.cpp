@@ -82,12 +82,9 @@ void FailureSets::add_loss_of_keys(const KeyRing& ring, std::size_t g) {
   if (replicas > 1) add_thresholds({std::move(sets)});
 }
 
-/// A set of whole hosts is listed too, because those are few and may matter for other reasons.
 bool FailureSets::is_part_of_pool_risk(const CutSet& elements, const PoolRisk& risk) const {
   const auto is_carrier = [&](std::uint32_t e) { return risk.disks_by_carrier.contains(e); };
-  const auto is_disk = [&](std::uint32_t e) { return risk.disks_by_carrier.at(e).size() == 1; };
-  return elements.size() == risk.sets.size() && std::ranges::all_of(elements, is_carrier) &&
-         std::ranges::any_of(elements, is_disk);
+  return elements.size() == risk.sets.size() && std::ranges::all_of(elements, is_carrier);
 }
 
 /// The more of the impairments are those of whole hosts, the more combinations share data.

@@ -104,6 +104,15 @@ class Pools(Case):
                          "71 % without host-1.* fullest disk then up to 93 %")
         run(512, 0)
 
+    def test_sampling_foresees_any_three_of_many_hosts(self):
+        text = storage(30, 60, "policy: pool, parity: 3, set_size: 11, monitors: 0, shards: 256")
+        text = text.replace("rebuild: 50MB/s", "rebuild: 1y").replace("1.4 %", "0.000001 %")
+        result = json.loads(self.nines("run", text, "--json", "--threads=1"))
+        service = result["services"]["objects"]
+        self.assertEqual(service["unlisted_share"]["value"], 0)
+        self.assert_covers(service["unavailability"], 1 - sum(
+            math.comb(30, k) * HOST_DOWN ** k * (1 - HOST_DOWN) ** (30 - k) for k in range(3)))
+
     def test_a_pool_that_has_lost_data_is_down_for_a_day(self):
         faults = ", ".join(f"{{of: disk-{d}, mode: dead, when: {{at: 1h}}, for: 1h}}"
                            for d in (1, 2))
