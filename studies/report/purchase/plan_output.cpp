@@ -21,11 +21,13 @@
 namespace nines::report {
 namespace {
 
-/// Returns `d.cost_per_year` with the cost's confidence interval, widened to contain that value.
+/// `d.cost_per_year` may come from a comparison with the chosen design, and so differ from the
+/// design's own estimate. The interval keeps the margins of that estimate around both values.
 Estimate yearly_cost(const DesignAssessment& d) {
   const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
-  return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
-          std::max(cost.high, d.cost_per_year)};
+  const double shift = d.cost_per_year - cost.value;
+  return {d.cost_per_year, std::max(0.0, cost.low + std::min(0.0, shift)),
+          cost.high + std::max(0.0, shift)};
 }
 
 /// Returns the bounds that apply to all services, each followed by its per-service overrides.
