@@ -68,7 +68,8 @@ class OneDriver(unittest.TestCase):
     def test_the_report_of_a_run_has_the_figures_of_the_terminal(self):
         for name in NAMES if IS_LONG else ["checkout", "active-standby"]:
             with self.subTest(name):
-                figures = re.findall(r"^(?:Availability|Downtime|Reliability)  +(.+)",
+                # With several services, each label follows the service's name.
+                figures = re.findall(r"(?:^|  )(?:Availability|Downtime|Reliability)[ :] +(.+)",
                                      self.output("run", name), re.MULTILINE)
                 self.assertTrue(figures)
                 report = self.report_of("run", name)
