@@ -148,12 +148,12 @@ bool PoolLayout::any_group_lacking(int count, const DiskList& disks, const DiskL
   }
   CHECK(count > 0, "every group lacks {} pieces", count);
   if (count_domains(missing) < count) return false;
-  constexpr std::uint8_t kAbsent = 1, kMissing = 2, kWanted = 4, kSearched = 8;
+  constexpr std::uint8_t kAbsent = 1, kMissing = 2, kWanted = 4, kSearched = 8, kMoved = 16;
   boost::container::small_vector<std::uint8_t, 1024> flags(disks_.size());
   DiskList absent = missing;
   absent.insert(absent.end(), moved.begin(), moved.end());
-  for (const std::uint32_t d : moved) flags[d] = kAbsent;
-  for (const std::uint32_t d : missing) flags[d] = kAbsent | kMissing;
+  for (const std::uint32_t d : moved) flags[d] = kAbsent | kMoved;
+  for (const std::uint32_t d : missing) flags[d] |= kAbsent | kMissing;
   for (const std::uint32_t d : disks) flags[d] |= kWanted;
   DiskList to_search = without_largest_domains(std::move(absent), count - 1);
   if (moved.empty() && disks.size() < to_search.size()) to_search = disks;
@@ -164,7 +164,8 @@ bool PoolLayout::any_group_lacking(int count, const DiskList& disks, const DiskL
     for (const std::uint32_t group : groups_by_disk_[disk]) {
       const std::span<const std::uint32_t> home = home_disks(group);
       if (count_with(kAbsent, home) < count || count_with(kSearched, home) > 0) continue;
-      const Pieces pieces = pieces_of(group, moved);
+      const bool has_moved = !moved.empty() && count_with(kMoved, home) > 0;
+      const Pieces pieces = has_moved ? pieces_of(group, moved) : Pieces(home.begin(), home.end());
       if (count_with(kMissing, pieces) >= count && count_with(kWanted, pieces) > 0 && test(pieces))
         return true;
     }
@@ -176,7 +177,12 @@ bool PoolLayout::any_group_lacking(int count, const DiskList& disks, const DiskL
 bool PoolLayout::any_group_lacks_more_than(int limit, const DiskList& missing,
                                            const DiskList& moved) const {
   if (blocks_) return blocks_->has_pieces_on(limit + 1, {missing.data(), missing.size()});
-  return any_group_lacking(limit + 1, missing, missing, moved, [](const Pieces&) { return true; });
+  const auto is_found = [&](const DiskList& followed) {
+    return any_group_lacking(limit + 1, missing, missing, followed,
+                             [](const Pieces&) { return true; });
+  };
+  // Pieces that have moved are slow to follow, and seldom needed to find such a group.
+  return is_found({}) || (!moved.empty() && is_found(moved));
 }
 
 double PoolLayout::share_of_groups_lacking(int count, std::uint32_t disk, const DiskList& missing,

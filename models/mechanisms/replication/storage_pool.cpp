@@ -23,9 +23,14 @@ SignalId add_piece_count_signals(const std::string& name, CompiledGroup& group,
                                             double*) {
     PoolLayout::DiskList missing;
     PoolLayout::DiskList moved;
-    for (std::uint32_t d = 0; d < layout->disks().size(); ++d) {
-      const std::uint64_t serves_and_is_moved = bits[d / 32] >> (2 * (d % 32)) & 3U;
-      if (serves_and_is_moved != 1) (serves_and_is_moved == 0 ? missing : moved).push_back(d);
+    constexpr std::uint64_t kAllServe = 0x5555'5555'5555'5555;  // two bits for each of 32 disks
+    const auto count = static_cast<std::uint32_t>(layout->disks().size());
+    for (std::uint32_t first = 0; first < count; first += 32) {
+      if (bits[first / 32] == kAllServe) continue;
+      for (std::uint32_t d = first; d < std::min(count, first + 32); ++d) {
+        const std::uint64_t serves_and_is_moved = bits[d / 32] >> (2 * (d % 32)) & 3U;
+        if (serves_and_is_moved != 1) (serves_and_is_moved == 0 ? missing : moved).push_back(d);
+      }
     }
     const RedundancyScheme& scheme = layout->scheme();
     outputs[0] =

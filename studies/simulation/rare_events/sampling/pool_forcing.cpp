@@ -38,6 +38,7 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
   RebuildForecast forecast(pool, model, state);
   PoolLayout::DiskList gone_disks;
   gone_for_s_.assign(pool.disks.size(), 0.0);
+  group_counts_by_disk_.resize(pool.disks.size());
   for (std::uint32_t d = 0; d < pool.disks.size(); ++d) {
     const bool has_data = state.variable(pool.disks[d].has_data) != 0;
     const bool is_gone = risk.destroyed_pieces == 0
@@ -60,11 +61,11 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
   };
   const auto add_if_required = [&](const PoolLayout::Pieces& pieces) {
     step_count_ += pieces.size();
-    if (!required || std::ranges::any_of(pieces, is_required)) add_group(risk, pieces);
+    if (!required || std::ranges::any_of(pieces, is_required)) add_group(pieces);
     return false;
   };
   closest_.window_s = 0.0;
-  closest_.candidates.clear();
+  candidate_disks_.clear();
   constexpr std::uint64_t kStepsPerSearch = 100;  // about the placement groups on one disk
   const int size = static_cast<int>(risk.sets.size());
   for (int gone = std::min(size, pool.layout->count_domains(gone_disks)); gone >= 0; --gone) {
@@ -76,22 +77,32 @@ const PoolScanner::Closest& PoolScanner::scan(const FailureSets::PoolRisk& risk,
     if (closest_.window_s > 0) break;
   }
   closest_.must_destroy_data = closest_.failures_needed <= risk.destroyed_pieces;
+  list_candidates(risk);
   weigh_candidates(risk);
   return closest_;
 }
 
-void PoolScanner::add_group(const FailureSets::PoolRisk& risk, const PoolLayout::Pieces& pieces) {
+void PoolScanner::add_group(const PoolLayout::Pieces& pieces) {
   double window_s = kNever;
   for (const std::uint32_t d : pieces) {
     if (gone_for_s_[d] > 0) {
       window_s = std::min(window_s, gone_for_s_[d]);
-    } else if (closest_.failures_needed > 0) {
-      for (const std::uint32_t element : risk.carriers_by_disk[d]) {
-        if (group_counts_[element]++ == 0) closest_.candidates.push_back({element});
-      }
+    } else if (closest_.failures_needed > 0 && group_counts_by_disk_[d]++ == 0) {
+      candidate_disks_.push_back(d);
     }
   }
   closest_.window_s = std::max(closest_.window_s, window_s);
+}
+
+void PoolScanner::list_candidates(const FailureSets::PoolRisk& risk) {
+  closest_.candidates.clear();
+  for (const std::uint32_t d : candidate_disks_) {
+    const std::uint32_t groups = std::exchange(group_counts_by_disk_[d], 0);
+    for (const std::uint32_t element : risk.carriers_by_disk[d]) {
+      if (group_counts_[element] == 0) closest_.candidates.push_back({element});
+      group_counts_[element] += groups;
+    }
+  }
 }
 
 /// In a small pool, many placement groups have the same disks, so the share is at most 1.

@@ -40,12 +40,15 @@ class PoolScanner {
   std::uint64_t step_count() const { return step_count_; }
 
  private:
-  void add_group(const FailureSets::PoolRisk& risk, const PoolLayout::Pieces& pieces);
+  void add_group(const PoolLayout::Pieces& pieces);
+  void list_candidates(const FailureSets::PoolRisk& risk);
   void weigh_candidates(const FailureSets::PoolRisk& risk);
 
   Closest closest_;
   std::vector<double> gone_for_s_;           ///< by disk
   std::vector<std::uint32_t> group_counts_;  ///< by element: the closest groups that it is in
+  std::vector<std::uint32_t> group_counts_by_disk_;
+  std::vector<std::uint32_t> candidate_disks_;  ///< those with a count above 0
   std::uint64_t step_count_ = 0;
 };
 
