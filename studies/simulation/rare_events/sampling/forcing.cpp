@@ -380,7 +380,8 @@ double FailureForcer::scan_failure_set(const FailureSets::Set& set) {
   double data_importance = set.data_loss_importance;
   scanned_element_count_ += set.elements.size();
   for (const std::uint32_t element : set.elements) {
-    const std::optional<CauseTime> cause_time = impaired_elements_.cause_time_of(element);
+    // Not const: GCC would copy it through the stack, and take four times as long for this loop.
+    std::optional<CauseTime> cause_time = impaired_elements_.cause_time_of(element);
     if (!cause_time) {
       ++failures_needed;
     } else if (*cause_time < branch_cause_time_) {
