@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <deque>
+#include <limits>
 #include <map>
 #include <set>
 
+#include "models/mechanisms/replication/storage_pool.hpp"
 #include "studies/simulation/estimate/cpu_time.hpp"
 #include "studies/simulation/rare_events/attribution/attribution.hpp"
 
@@ -158,6 +160,34 @@ class LastingStateSearch {
   double cpu_us_ = 0.0;
 };
 
+/// The disks of a pool are back to normal once their own failures are over. Counted together, they
+/// would begin an excursion wherever two failures overlap.
+void allow_any_state_of_pool_disks(const System& system, UsualStates& usual) {
+  const Model& model = *system.model;
+  const auto allow = [&](VariableId id) {
+    if (id == kNone<VariableId>) return;
+    for (int value = model.variables[index(id)].min; value <= model.variables[index(id)].max;
+         ++value) {
+      usual.counters.for_each_counter(index(id), value, [&](std::uint32_t counter) {
+        usual.max_count_by_kind[usual.counters.kind_of(counter)] = std::numeric_limits<int>::max();
+      });
+    }
+  };
+  const auto allow_flag = [&](SignalId flag) {
+    if (flag != kNone<SignalId>) allow(VariableId(model.signals[index(flag)].producer_index));
+  };
+  for (const CompiledGroup& group : system.groups) {
+    for (std::size_t d = 0; group.pool && d < group.pool->disks.size(); ++d) {
+      const StoragePool::Disk& disk = group.pool->disks[d];
+      allow(disk.stage);
+      allow(disk.has_data);
+      allow_flag(disk.is_current);
+      allow(group.members[d].component->placement_state);
+      allow_flag(group.members[d].component->started_on_host);
+    }
+  }
+}
+
 /// Simulates pilot runs, and makes usual the deviations that enough of them keep.
 void raise_usual_counts(DowntimeAndLossLedger& ledger, const Campaign& campaign,
                         const WarmUp& warm_up, const std::atomic<bool>& cancelled,
@@ -191,6 +221,7 @@ void raise_usual_counts(DowntimeAndLossLedger& ledger, const Campaign& campaign,
     if (usual.max_count_by_kind.empty()) {
       usual.max_count_by_kind =
           usual.counters.highest_counts(*system.model, simulator.current_state());
+      allow_any_state_of_pool_disks(system, usual);
     }
     attribution.begin_trunk(simulator, StartCondition::all_components_new);
     simulator.set_draw_hook(&attribution.episodes());
