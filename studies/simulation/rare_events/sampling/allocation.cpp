@@ -60,6 +60,12 @@ std::vector<double> predicted_impact_by_impairment_type(const FailureSets& sets,
 
 }  // namespace
 
+std::size_t pool_disk_count(const System& system) {
+  std::size_t count = 0;
+  for (const CompiledGroup& group : system.groups) count += group.pool ? group.members.size() : 0;
+  return count;
+}
+
 BranchBudgetAllocator::BranchBudgetAllocator(const System& system, const Campaign& campaign,
                                              const RareEventSourceList& sources,
                                              const RarityAndBlameRules& rules)
@@ -69,7 +75,8 @@ BranchBudgetAllocator::BranchBudgetAllocator(const System& system, const Campaig
       coverage_cpu_ratio_(has_brief_rare_event_sampling(campaign) ? kBriefCoverageBranchCpuRatio
                                                                   : kCoverageBranchCpuRatio),
       guessed_cpu_per_branch_us_(1.0 + 20.0 * cpu_per_event_us(system) +
-                                 0.005 * static_cast<double>(system.model->event_source_count())),
+                                 0.005 * static_cast<double>(system.model->event_source_count()) +
+                                 2.0 * static_cast<double>(pool_disk_count(system))),
       strata_(impairment_type_count_ + sources.size()),
       max_cpu_us_by_class_(sources.similarity_class_count()),
       branch_impact_totals_(ImpactIndexer(system).index_count()),

@@ -13,6 +13,10 @@ namespace nines {
 /// A run that takes longer than this without branches has too many failures for a pilot to try all.
 inline constexpr double kSlowRunCpu_us = 4e4;
 
+/// Returns the number of disks in all pools. The work of a branch grows with it, because each of
+/// its failures makes a pool check the placement of its pieces.
+std::size_t pool_disk_count(const System& system);
+
 struct BranchAllocation {
   /// By stratum: the mean number of branches per impairment, per draw, or (for forced failures) per
   /// run. It is never 0, because a stratum that had no impact in the pilot runs may still matter.

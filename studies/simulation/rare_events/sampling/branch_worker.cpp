@@ -83,6 +83,7 @@ class RareEventBlockWorker final : public BlockWorker {
         warm_up_(warm_up),
         branch_plan_(std::move(plan)),
         cpu_per_event_ns_(static_cast<std::uint64_t>(1e3 * cpu_per_event_us(system))),
+        cpu_per_branch_event_ns_(2 * cpu_per_event_ns_ + 5 * pool_disk_count(system)),
         run_setup_cpu_ns_(static_cast<std::uint64_t>(1e3 * run_setup_cpu_us(model_))),
         ledger_(system, branch_plan_->sources, &branch_plan_->rules, campaign.measure_options),
         summarizer_(ledger_, branch_plan_->equal_parts),
@@ -168,7 +169,7 @@ class RareEventBlockWorker final : public BlockWorker {
     return 500 + 5 * count + 15 * (count - std::min(count, kEventSourcesInCache));
   }
   std::uint64_t branch_cpu_ns() const {
-    return 2 * cpu_per_event_ns_ * branch_simulator_.event_count() +
+    return cpu_per_branch_event_ns_ * branch_simulator_.event_count() +
            8 * forcer_.scanned_element_count() + branch_count_ * fork_cpu_ns() + slow_cut_sets_ns_;
   }
   std::uint64_t event_cpu_ns(const Trunk& trunk) const {
@@ -506,6 +507,7 @@ class RareEventBlockWorker final : public BlockWorker {
   double start_s_ = 0.0;  ///< the end of the warm-up of the current run
   std::shared_ptr<const BranchPlan> branch_plan_;
   std::uint64_t cpu_per_event_ns_;
+  std::uint64_t cpu_per_branch_event_ns_;
   std::uint64_t run_setup_cpu_ns_;
   DowntimeAndLossLedger ledger_;
   BranchSummarizer summarizer_;
