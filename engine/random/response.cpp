@@ -10,6 +10,14 @@
 #include <boost/math/special_functions/gamma.hpp>
 
 namespace nines {
+namespace {
+
+bool is_same_queue(const MmcQueue& a, const MmcQueue& b) {
+  return a.arrivals_per_s == b.arrivals_per_s && a.capacity_per_s == b.capacity_per_s &&
+         a.servers == b.servers;
+}
+
+}  // namespace
 
 MmcQueue::MmcQueue(double arrivals, double capacity, int server_count)
     : arrivals_per_s(arrivals),
@@ -79,8 +87,14 @@ double ResponseTimeDistribution::queueing_survival(double t) const {
     std::complex<double> product = 1.0;
     for (const QueueStage& stage : stages) {
       std::complex<double> sum = 0.0;
+      const MmcQueue* transformed = nullptr;  // most members of a stage are equal
+      std::complex<double> transform;
       for (const QueueStage::WeightedQueue& m : stage.members) {
-        sum += m.weight * (m.has_queue ? m.queue.laplace_transform(s) : 1.0);
+        if (m.has_queue && (transformed == nullptr || !is_same_queue(*transformed, m.queue))) {
+          transformed = &m.queue;
+          transform = m.queue.laplace_transform(s);
+        }
+        sum += m.weight * (m.has_queue ? transform : 1.0);
       }
       product *= sum;
     }

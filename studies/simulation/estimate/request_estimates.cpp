@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
 
 #include "studies/simulation/estimate/estimators.hpp"
 #include "studies/simulation/estimate/measures.hpp"
@@ -37,15 +38,21 @@ Estimate response_quantile(const ResponseWeights& weights,
     return sum / total;
   };
   std::array<double, DurationsWithCensoring::kRunGroupCount> by_group{};
+  std::map<double, double> cdf_by_time;  // the three bisections share most of their steps
+  const auto cdf_at = [&](double t_s) {
+    const auto [entry, is_new] = cdf_by_time.try_emplace(t_s);
+    if (is_new) entry->second = cdf(t_s, by_group);
+    return entry->second;
+  };
   const auto inverse_cdf = [&](double share) {
-    if (share <= cdf(0.0, by_group)) return 0.0;
+    if (share <= cdf_at(0.0)) return 0.0;
     if (share >= 1.0) return HUGE_VAL;
     double low = 0.0;
     double high = 1e-3;
-    while (cdf(high, by_group) < share && high < 1e9) high *= 2.0;
+    while (cdf_at(high) < share && high < 1e9) high *= 2.0;
     for (int i = 0; i < 60 && high - low > 1e-9 * high; ++i) {
       const double middle = 0.5 * (low + high);
-      (cdf(middle, by_group) < share ? low : high) = middle;
+      (cdf_at(middle) < share ? low : high) = middle;
     }
     return high;
   };
