@@ -142,14 +142,16 @@ void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
   apply_availability_changes(snapshot.time_s);
   const bool may_have_cut_set = impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
   const auto update = [&](Outage& outage) {
-    if (!outage.is_multi_failure && may_have_cut_set && !take_over_cause_of_parent(outage))
+    const bool has_new_cut_sets = needs_new_cut_sets(outage, snapshot.state);
+    if (!outage.is_multi_failure && may_have_cut_set && has_new_cut_sets &&
+        !take_over_cause_of_parent(outage))
       attribute_to_multiple_failures(outage, snapshot);
     attribute_to_single_failure(outage);
     if (outage.start_s == snapshot.time_s && ledger_.records_incidents() &&
         !impaired_elements_.all().empty() &&
         is_load_change(*ledger_.system.model, root_fault_of(ledger_.cause_finder, outage.cause)))
       outage.earlier_failure = impaired_elements_.all().back().root_cause;
-    update_outage_totals(outage, snapshot);
+    update_outage_totals(outage, snapshot, has_new_cut_sets);
   };
   const auto needs_parent = [&](const Outage& outage) {
     return has_many_sub_services_ && ledger_.system.services[outage.service].parent_service_index;
@@ -160,6 +162,22 @@ void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
   for (Outage& outage : open_outages_) {
     if (needs_parent(outage)) update(outage);
   }
+}
+
+/// The cut sets of a service with many shards take a look at every shard, and each shard has events
+/// of its own. So while failures keep it down, they are searched again only if an impairment
+/// changes.
+bool OutageAttribution::needs_new_cut_sets(Outage& outage, const StateView& state) const {
+  const CompiledService& service = ledger_.system.services[outage.service];
+  if (!has_many_sub_services_ || service.parent_service_index) return true;
+  std::vector<ImpairedElements::Impairment>& examined = outage.examined_impairments;
+  if (state.value(service.available_with_instant_failover)) {
+    examined.clear();
+    return true;
+  }
+  if (!examined.empty() && examined == impaired_elements_.all()) return false;
+  examined = impaired_elements_.all();
+  return true;
 }
 
 /// Returns false if the outage needs a cause of its own.
@@ -305,7 +323,8 @@ double OutageAttribution::update_share_down(Outage& outage, const ObserverRunVie
   return std::max(0.0, share - std::exchange(outage.share_down, share));
 }
 
-void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunView& snapshot) {
+void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunView& snapshot,
+                                             bool has_new_cut_sets) {
   if (ledger_.rules == nullptr) return;
   ++ledger_.attribution_steps_for_cpu_estimate;
   const std::uint32_t cause = ledger_.cause_finder.find_cause(
@@ -334,7 +353,10 @@ void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunVi
   // A search for failure sets needs no breakdown by cause.
   if (ledger_.on_failure_set_found || ledger_.measure_options.only_totals) return;
   // Track the causes of an uncounted outage too, because a branch may start to count it later.
-  outage.cut_set_tracker.update(ledger_.cause_finder, outage.service, snapshot, account_of(outage));
+  if (has_new_cut_sets) {
+    outage.cut_set_tracker.update(ledger_.cause_finder, outage.service, snapshot,
+                                  account_of(outage));
+  }
   if (!is_counted_here) return;
   const std::uint32_t crew_phase =
       awaited_incident_phase(*ledger_.system.model, ledger_.system.services[outage.service],

@@ -71,6 +71,8 @@ class OutageAttribution {
     bool is_counted_by_this_run = false;
     double counted_until_s = 0.0;  ///< downtime up to this time is in the ledger
     CutSetTracker cut_set_tracker = {};
+    /// At the last search for its cut sets; empty: any event may change them.
+    std::vector<ImpairedElements::Impairment> examined_impairments = {};
     const IncidentKey* combination = nullptr;  ///< null while one event explains the outage
     double combination_start_s = 0.0;
     /// If the daily load begins the outage: the failure without which it would not.
@@ -92,6 +94,7 @@ class OutageAttribution {
   std::vector<OpenOutage> outages_to_follow(double t_s) const;
   void open_outage(Outage outage);
   void apply_availability_changes(double t_s);
+  bool needs_new_cut_sets(Outage& outage, const StateView& state) const;
   bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);
@@ -99,7 +102,8 @@ class OutageAttribution {
   void attribute_to_multiple_failures(Outage& outage, const ObserverRunView& snapshot);
   void attribute_to_single_failure(Outage& outage) const;
   double update_share_down(Outage& outage, const ObserverRunView& snapshot);
-  void update_outage_totals(Outage& outage, const ObserverRunView& snapshot);
+  void update_outage_totals(Outage& outage, const ObserverRunView& snapshot,
+                            bool has_new_cut_sets = true);
   void accumulate_downtime(Outage& outage, double t_s);
   void record_incident(const Outage& outage, double t_s, IncidentRecord::Quantity quantity,
                        double value);
