@@ -68,11 +68,15 @@ constexpr double kIntervalErrorShare = 0.1;
 PlanScheduler::~PlanScheduler() = default;
 
 std::optional<BlockAssignment> PlanScheduler::next_assignment(std::uint32_t max_blocks) {
-  for (const auto& design : design_states_) {
-    if (!design->is_valid()) continue;
-    const auto design_index = static_cast<std::uint32_t>(design->design_index);
-    if (const auto assignment = design->result->next_assignment(design_index, max_blocks))
-      return assignment;
+  for (const bool is_idle : {false, true}) {
+    for (const auto& design : design_states_) {
+      if (!design->is_valid()) continue;
+      const auto d = static_cast<std::uint32_t>(design->design_index);
+      // No blocks ahead of need: a request that is met at once would end its round too early.
+      if (auto assignment = is_idle ? design->result->speculative_assignment(d, 0)
+                                    : design->result->next_assignment(d, max_blocks))
+        return assignment;
+    }
   }
   return std::nullopt;
 }

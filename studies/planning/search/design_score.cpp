@@ -106,7 +106,7 @@ bool are_objectives_shown(DesignDriver& driver, const Workers& workers) {
 
 std::optional<DesignScore> score_design(LoadedStudy problem,
                                         std::shared_ptr<const LoadResult> design,
-                                        ScoreEffort effort, Workers workers) {
+                                        ScoreEffort effort, const Workers& workers) {
   problem.study->designs = {{{}, std::move(design)}};
   DesignCache cache(problem);
   std::shared_ptr<const CompiledDesign> compiled;
@@ -118,7 +118,6 @@ std::optional<DesignScore> score_design(LoadedStudy problem,
   }
   const System& system = *compiled->system;
   const Campaign& campaign = compiled->campaign;
-  workers.threads = 1;
   DesignDriver driver(compiled, DesignDriver::Replication::none);
   driver.follow_stopping_rules();
   if (campaign.measure_options.objectives.has_rto_or_rpo()) driver.request_event_trials();

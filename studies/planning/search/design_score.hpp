@@ -31,9 +31,9 @@ struct DesignScore {
 };
 
 /// `problem` gives the objectives and the seed. Returns nullopt if the design cannot be simulated,
-/// or on an interrupt. Uses one of the `workers`.
+/// or on an interrupt.
 std::optional<DesignScore> score_design(LoadedStudy problem,
                                         std::shared_ptr<const LoadResult> design,
-                                        ScoreEffort effort, Workers workers);
+                                        ScoreEffort effort, const Workers& workers);
 
 }  // namespace nines

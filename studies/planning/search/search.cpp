@@ -219,20 +219,24 @@ class DesignSearch {
     return least;
   }
 
-  void in_parallel(std::size_t count, const std::function<void(std::size_t)>& task) const {
-    run_parallel_tasks(count, options_.workers.thread_count(), options_.workers.interrupted,
+  /// Each task gets its share of the workers.
+  void in_parallel(std::size_t count,
+                   const std::function<void(std::size_t, const Workers&)>& task) const {
+    const unsigned threads = options_.workers.thread_count();
+    Workers share = options_.workers;
+    share.threads = threads / static_cast<unsigned>(std::clamp<std::size_t>(count, 1, threads));
+    run_parallel_tasks(count, threads, options_.workers.interrupted,
                        [&](std::size_t i, const std::atomic<bool>&) {
-                         if (!is_interrupted()) task(i);
+                         if (!is_interrupted()) task(i, share);
                        });
   }
 
   void refine(const SearchNodes& nodes) {
-    in_parallel(nodes.size(), [&](std::size_t i) {
+    in_parallel(nodes.size(), [&](std::size_t i, const Workers& workers) {
       DesignScore& score = nodes[i]->score;
       score.effort = score.effort == ScoreEffort::first_look ? ScoreEffort::plain_runs
                                                              : ScoreEffort::rare_events;
-      score =
-          score_design(problem_, nodes[i]->loaded, score.effort, options_.workers).value_or(score);
+      score = score_design(problem_, nodes[i]->loaded, score.effort, workers).value_or(score);
     });
     for (const SearchNode* const node : nodes) cpu_s_ += node->score.cpu_s;
   }
@@ -262,9 +266,8 @@ class DesignSearch {
     Message invalid_change = {};
   };
   /// Returns false if the design cannot be simulated.
-  bool take_first_look(SearchNode& node) const {
-    const auto score =
-        score_design(problem_, node.loaded, ScoreEffort::first_look, options_.workers);
+  bool take_first_look(SearchNode& node, const Workers& workers) const {
+    const auto score = score_design(problem_, node.loaded, ScoreEffort::first_look, workers);
     if (!score) return false;
     node.score = *score;
     node.spof_count = simulated_spof_names(node.topology()).size();
@@ -291,7 +294,8 @@ class DesignSearch {
     const auto known =
         by_fingerprint_.find(space_.fingerprint(node.topology(), {{}, "", node.option_values}));
     if (known != by_fingerprint_.end()) return known->second;
-    SearchNode* const added = take_first_look(node) ? adopt(std::move(node)) : nullptr;
+    SearchNode* const added =
+        take_first_look(node, options_.workers) ? adopt(std::move(node)) : nullptr;
     if (options_.progress) options_.progress(nodes_.size());
     return added;
   }
@@ -325,7 +329,7 @@ class DesignSearch {
     return best;
   }
 
-  void make_design(const SearchNode& parent, Attempt& attempt) const {
+  void make_design(const SearchNode& parent, Attempt& attempt, const Workers& workers) const {
     SearchNode node{{std::make_shared<const LoadResult>(
                          space_.generator().apply(*parent.loaded, attempt.move->steps)),
                      attempt.move->option_values}};
@@ -340,7 +344,7 @@ class DesignSearch {
       return find_component(today_.topology(), name) ||
              find_component(today_.topology(), "domain:" + name);
     });
-    if (attempt.unpriced.empty() && take_first_look(node)) attempt.node = std::move(node);
+    if (attempt.unpriced.empty() && take_first_look(node, workers)) attempt.node = std::move(node);
   }
 
   /// Returns the valid and priced designs to which the moves lead, and simulates the new ones.
@@ -352,7 +356,9 @@ class DesignSearch {
       if (by_fingerprint_.emplace(keys.back(), nullptr).second)
         attempts.push_back({&move, keys.back()});
     }
-    in_parallel(attempts.size(), [&](std::size_t i) { make_design(parent, attempts[i]); });
+    in_parallel(attempts.size(), [&](std::size_t i, const Workers& workers) {
+      make_design(parent, attempts[i], workers);
+    });
     for (Attempt& attempt : attempts) {
       cpu_s_ +=
           kCpuPerStepAndComponent_s * static_cast<double>((attempt.move->steps.size() + 1) *
@@ -526,6 +532,7 @@ bool values_lost_data(const LoadedStudy& problem) {
 SearchNode* select_among(const SearchNodes& nodes, LoadedStudy problem,
                          const DesignSearchOptions& options) {
   if (nodes.empty()) return nullptr;
+  problem.study->search.emplace();
   problem.study->designs.clear();
   for (const SearchNode* const node : nodes)
     problem.study->designs.push_back({{}, node->loaded, node->score.branch_plan});

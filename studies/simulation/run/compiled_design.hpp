@@ -2,6 +2,7 @@
 // the same whichever thread or rank simulates it, and whenever.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -29,17 +30,16 @@ class Cached {
   std::optional<Value> get(const Compute& compute) const {
     const std::lock_guard lock(mutex_);
     if (!value_) value_ = compute();
+    is_known_ = value_.has_value();
     return value_;
   }
   /// Returns the value if it is known, and does not wait for a thread that computes it.
-  std::optional<Value> peek() const {
-    const std::unique_lock lock(mutex_, std::try_to_lock);
-    return lock ? value_ : std::nullopt;
-  }
+  std::optional<Value> peek() const { return is_known_ ? value_ : std::nullopt; }
 
  private:
   mutable std::mutex mutex_;
-  mutable std::optional<Value> value_;
+  mutable std::optional<Value> value_;  ///< never changes once it is known
+  mutable std::atomic<bool> is_known_ = false;
 };
 
 /// Which runs each plain block holds. Block b starts at run b × `runs_per_block`, except that the

@@ -132,8 +132,8 @@ void DesignDriver::request_next_blocks() {
   if (is_sampling()) return;
   if (sampled_outcome().rare_event_summary &&
       should_continue_rare_cause_check(sampled_outcome(), coverage_cpu_s_)) {
-    rare_events_.requested =
-        static_cast<std::uint32_t>(next_precision_check_block(rare_events_.merged));
+    rare_events_.requested = static_cast<std::uint32_t>(
+        next_block_count_of_rare_cause_check(sampled_outcome(), coverage_cpu_s_));
     return;
   }
   if (follows_stopping_rules_) take_next_step();
@@ -202,8 +202,7 @@ std::optional<BlockAssignment> DesignDriver::early_assignment(std::uint32_t desi
 
 std::optional<BlockAssignment> DesignDriver::speculative_assignment(std::uint32_t design_index,
                                                                     std::uint32_t depth) {
-  if (plain_.is_pending()) {
-    if (!follows_stopping_rules_) return std::nullopt;
+  if (plain_.is_pending() && follows_stopping_rules_) {
     const RunLayout& layout = design_->layout;
     return assign(plain_,
                   std::min(plain_.requested + depth, layout.blocks_before(layout.planned_runs)),
@@ -211,8 +210,8 @@ std::optional<BlockAssignment> DesignDriver::speculative_assignment(std::uint32_
   }
   const bool may_go_on = follows_stopping_rules_ ? design_->campaign.rare_event_blocks == 0
                                                  : coverage_cpu_s_ > 0 && check_;
-  if (!may_go_on || !rare_events_.is_pending() || rare_events_.merged == 0) return std::nullopt;
-  return assign(rare_events_, rare_events_.requested + depth, design_index, 1);
+  if (!rare_events_.is_pending()) return std::nullopt;
+  return assign(rare_events_, rare_events_.requested + (may_go_on ? depth : 0), design_index, 1);
 }
 
 void DesignDriver::stop(StopReason reason) {

@@ -63,7 +63,8 @@ class DesignDriver {
   /// Returns the first rare-event block, if it is likely to be requested later. It takes long,
   /// because its worker plans the sampling, so it should start early.
   std::optional<BlockAssignment> early_assignment(std::uint32_t design_index);
-  /// Returns one of the `depth` blocks that follow the requested ones, for an idle worker.
+  /// Returns a block for an idle worker: a rare-event block that may have to wait for the plan of
+  /// the sampling, or one of the `depth` blocks that follow the requested ones.
   std::optional<BlockAssignment> speculative_assignment(std::uint32_t design_index,
                                                         std::uint32_t depth);
   void add_block(const BlockResult& block);

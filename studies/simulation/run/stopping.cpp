@@ -475,6 +475,17 @@ bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max
   return !are_all_rare_causes_covered(outcome) && rare_event_cpu_s(outcome) < max_cpu_s;
 }
 
+std::uint64_t next_block_count_of_rare_cause_check(const CampaignOutcome& outcome,
+                                                   double max_cpu_s) {
+  const double certain_growth = std::min(
+      runs_to_cover_rare_causes(outcome) / static_cast<double>(outcome.rare_event_summary->runs),
+      0.5 * max_cpu_s / rare_event_cpu_s(outcome));
+  const double certain_blocks = certain_growth * static_cast<double>(outcome.rare_event_blocks);
+  std::uint64_t blocks = next_precision_check_block(outcome.rare_event_blocks);
+  while (static_cast<double>(blocks) < certain_blocks) blocks = next_precision_check_block(blocks);
+  return blocks;
+}
+
 bool allows_rare_cause_check(const Campaign& campaign) {
   return !samples_rare_events(campaign.effort) && !campaign.measure_options.until_first_outage &&
          !campaign.time_limit_s;

@@ -35,6 +35,11 @@ bool has_undersampled_data_losses(const System& system, const RunsSummary& summa
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome,
                                       double max_cpu_s = kCommandCpuBudget_s);
 
+/// Returns the number of rare-event blocks at which to ask that again. It skips the looks at which
+/// the check would certainly go on, so that no worker waits.
+std::uint64_t next_block_count_of_rare_cause_check(const CampaignOutcome& outcome,
+                                                   double max_cpu_s);
+
 /// After fewer runs, and quick ones, the check for rare causes would take many times as long.
 inline constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
 /// False if the campaign samples rare events itself, ends at the first outage or has a time limit.

@@ -217,12 +217,14 @@ void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block) {
     service.assumed_unobserved_outage_s = 0.0;
 }
 
+double runs_to_cover_rare_causes(const CampaignOutcome& outcome) {
+  const ServiceSummary& sums = outcome.rare_event_summary.value().services.front();
+  return sums_for_key(sums.extra_measure_sums, kRunsToCoverAllSourcesKey).max_x;
+}
+
 bool are_all_rare_causes_covered(const CampaignOutcome& outcome) {
-  if (!outcome.rare_event_summary) return false;
-  const RunsSummary& branches = *outcome.rare_event_summary;
-  return static_cast<double>(branches.runs) >=
-         sums_for_key(branches.services.front().extra_measure_sums, kRunsToCoverAllSourcesKey)
-             .max_x;
+  return outcome.rare_event_summary && static_cast<double>(outcome.rare_event_summary->runs) >=
+                                           runs_to_cover_rare_causes(outcome);
 }
 
 }  // namespace nines

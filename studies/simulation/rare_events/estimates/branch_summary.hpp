@@ -99,7 +99,8 @@ class BranchSummarizer {
 /// Merges a block of rare-event sampling into `outcome`, separately from the plain runs.
 void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block);
 
-/// Returns whether rare-event sampling has forced every random source often enough.
+/// Returns after how many runs rare-event sampling has forced every random source often enough.
+double runs_to_cover_rare_causes(const CampaignOutcome& outcome);
 bool are_all_rare_causes_covered(const CampaignOutcome& outcome);
 
 }  // namespace nines
