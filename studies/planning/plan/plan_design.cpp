@@ -32,6 +32,12 @@ double assumed_writes_per_loss(const System& system,
 
 }  // namespace
 
+bool PlanScheduler::DesignState::is_below_run_limit() const {
+  const CompiledDesign& design = result->design();
+  return result->summary().runs < design.campaign.runs &&
+         estimated_cpu_s(*design.system, result->outcome()) < max_cpu_s;
+}
+
 void PlanScheduler::DesignState::request_blocks_up_to(std::uint32_t total) {
   const auto limit = static_cast<std::uint32_t>(result->design().campaign.runs / kRunsPerBlock);
   requested_block_count = std::max(requested_block_count, std::min(total, limit));

@@ -28,6 +28,7 @@ struct PlanScheduler::DesignState {
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
   bool uses_rare_event_sampling = false;    ///< it gets as many such blocks as plain ones
   bool is_precision_requested = false;
+  double max_cpu_s = kNever;  ///< after this, it counts as having reached its limit on runs
   std::uint32_t requested_block_count = 0;
   bool is_confirmed = false;  ///< its whole assessment meets the objectives
   int doublings_to_confirm = 0;
@@ -48,9 +49,7 @@ struct PlanScheduler::DesignState {
   std::uint32_t block_count() const {
     return static_cast<std::uint32_t>(result->summary().runs / kRunsPerBlock);
   }
-  bool is_below_run_limit() const {
-    return result->summary().runs < result->design().campaign.runs;
-  }
+  bool is_below_run_limit() const;
   void request_blocks_up_to(std::uint32_t total);
   /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
   void request_rare_event_check(std::uint32_t min_blocks = 1);

@@ -57,6 +57,8 @@ double PlanScheduler::count_feasibility_tests(const DesignDriver& result) const 
 double PlanScheduler::add_design(std::size_t d, std::string& currency) {
   DesignState& design = *design_states_.emplace_back(std::make_unique<DesignState>());
   design.design_index = d;
+  // A large design near a limit could take hours to decide. A study sets its own limit on runs.
+  if (designs_.study().search && !settings_.precision) design.max_cpu_s = kSlowDesignCpuBudget_s;
   double constraints = 0.0;
   try {
     design.result = std::make_shared<DesignDriver>(designs_.get(d));
