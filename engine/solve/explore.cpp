@@ -365,8 +365,10 @@ void StateSpaceExplorer::emit_rate_matrix_row(StateId from) {
 
 void StateSpaceExplorer::explore_state(StateId from) {
   // Check the size bound late, so that the more informative `NotMarkovian` can be thrown first.
-  constexpr StateId kBoundCheckState = 512;
-  if (from == kBoundCheckState &&
+  // A state of a large model has many successors, so fewer states come first.
+  const std::size_t states_before_check =
+      std::clamp<std::size_t>(20'000 / (1 + event_sources_.size()), 1, 512);
+  if (from == states_before_check &&
       state_count_lower_bound() > static_cast<double>(options_.max_states)) {
     throw TooManyStates(options_.max_states);
   }
