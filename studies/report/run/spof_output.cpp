@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <map>
 #include <set>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -16,6 +18,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/simulation/rare_events/sources.hpp"
 
 namespace nines::report {
 namespace {
@@ -238,6 +241,24 @@ std::string format_maintenance_risks(const StructuralAnalysis& s, const AnsiStyl
   return out;
 }
 
+/// Of many reasons that differ only in a number, as those of shards do, shows the first.
+std::string format_reasons(const std::vector<std::string>& reasons, const AnsiStyle& style) {
+  constexpr std::size_t kMaxSimilarReasons = 3;
+  std::map<std::string, std::size_t> counts;
+  for (const std::string& reason : reasons) ++counts[without_digits(reason)];
+  std::string out;
+  for (const std::string& reason : reasons) {
+    std::size_t& count = counts[without_digits(reason)];
+    if (count > kMaxSimilarReasons) {
+      const std::size_t others = std::exchange(count, 0) - 1;
+      out += "    " + reason + style.faint(fmt::format("  and {} like it", others)) + "\n";
+    } else if (count > 0) {
+      out += "    " + reason + "\n";
+    }
+  }
+  return out;
+}
+
 std::string format_availability(const SpofResult& result, const StructuralAnalysis& s,
                                 const AnsiStyle& style) {
   const std::vector<CompiledService>& services = result.topology.system().services;
@@ -250,8 +271,7 @@ std::string format_availability(const SpofResult& result, const StructuralAnalys
            style.warning(
                "availability not computed: static analysis cannot account for the following") +
            "\n";
-    for (const std::string& reason : in_english(s.why_no_probabilities))
-      out += "    " + reason + "\n";
+    out += format_reasons(in_english(s.why_no_probabilities), style);
     out += style.faint("    use `nines run` or `nines solve`, which model behaviour over time\n");
   } else if (s.is_exact() && s.unavailability_low == 0.0) {
     out += s.spofs.empty() ? "\n  no failure takes the service down\n"
@@ -387,8 +407,7 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
                              ? "not analysed; each of these may also take the service down"
                              : "not analysed in combinations of two or more failures") +
            "\n";
-    for (const std::string& cause : in_english(s.outage_causes_outside_analysis))
-      out += "    " + cause + "\n";
+    out += format_reasons(in_english(s.outage_causes_outside_analysis), style);
   }
   out += format_availability(result, s, style);
   out += format_cut_sets(result, s, style);
