@@ -51,6 +51,7 @@ class IncidentKeys {
   IncidentKeys(const System& system, const RareEventSourceList& sources)
       : kinds_(system), sources_(sources) {}
 
+  const IncidentKey* of_kinds(const IncidentKey& kinds) { return &*keys_.insert(kinds).first; }
   const IncidentKey* of_event(EventSourceId event);
   /// Returns null unless different events have impaired `elements`.
   const IncidentKey* of_combination(const CutSet& elements, const ImpairedElements& impaired);

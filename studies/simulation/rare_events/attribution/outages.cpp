@@ -164,12 +164,11 @@ void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
   }
 }
 
-/// The cut sets of a service with many shards take a look at every shard, and each shard has events
-/// of its own. So while failures keep it down, they are searched again only if an impairment
-/// changes.
+/// A search for cut sets may evaluate every shard, and each shard has events of its own. So with
+/// many shards, an outage that no failover would end is searched only when an impairment changes.
 bool OutageAttribution::needs_new_cut_sets(Outage& outage, const StateView& state) const {
   const CompiledService& service = ledger_.system.services[outage.service];
-  if (!has_many_sub_services_ || service.parent_service_index) return true;
+  if (!has_many_sub_services_) return true;
   std::vector<ImpairedElements::Impairment>& examined = outage.examined_impairments;
   if (state.value(service.available_with_instant_failover)) {
     examined.clear();
@@ -271,21 +270,29 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
   return cut;
 }
 
-void OutageAttribution::find_combination(Outage& outage, const CutSet& elements,
+void OutageAttribution::find_combination(Outage& outage, CutSet elements,
                                          const ObserverRunView& snapshot) {
-  outage.combination_start_s = snapshot.time_s;
-  outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
+  // A disaster also destroys the data of other services, whose failures explain nothing here.
   const auto has_data = [&](std::uint32_t element) {
     return impaired_elements_.has_data(element, snapshot.state);
   };
+  if (!std::ranges::all_of(elements, has_data)) {
+    const auto relevant =
+        ledger_.system.services[outage.service].relevant_components.in_name_order();
+    std::erase_if(elements, [&](std::uint32_t element) {
+      return !has_data(element) &&
+             !std::ranges::contains(relevant, ComponentId(element), &CompiledComponent::id);
+    });
+  }
+  outage.combination_start_s = snapshot.time_s;
+  outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
   if (outage.combination != nullptr || outage.start_s < snapshot.time_s ||
       std::ranges::all_of(elements, has_data))
     return;
   // A cut set names the members that lack their data, but not the domain that destroyed it.
-  CutSet with_domains = elements;
-  ledger_.add_impaired_non_members(impaired_elements_, with_domains);
-  std::ranges::sort(with_domains);
-  outage.combination = ledger_.incident_keys.of_combination(with_domains, impaired_elements_);
+  ledger_.add_impaired_non_members(impaired_elements_, elements);
+  std::ranges::sort(elements);
+  outage.combination = ledger_.incident_keys.of_combination(elements, impaired_elements_);
 }
 
 void OutageAttribution::attribute_to_multiple_failures(Outage& outage,

@@ -98,7 +98,7 @@ class OutageAttribution {
   bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);
-  void find_combination(Outage& outage, const CutSet& elements, const ObserverRunView& snapshot);
+  void find_combination(Outage& outage, CutSet elements, const ObserverRunView& snapshot);
   void attribute_to_multiple_failures(Outage& outage, const ObserverRunView& snapshot);
   void attribute_to_single_failure(Outage& outage) const;
   double update_share_down(Outage& outage, const ObserverRunView& snapshot);

@@ -1,5 +1,8 @@
 #include "studies/simulation/rare_events/estimates/equal_parts.hpp"
 
+#include <algorithm>
+#include <functional>
+
 #include "engine/base/lists.hpp"
 #include "studies/simulation/rare_events/estimates/branch_summary.hpp"
 #include "studies/simulation/rare_events/estimates/incident_sums.hpp"
@@ -35,6 +38,12 @@ CutSet EqualParts::Swap::operator()(CutSet cut) const {
   return cut;
 }
 
+IncidentKey EqualParts::Swap::of_incident(IncidentKey key) const {
+  for (std::uint32_t& kind : key) kind = event_kinds.contains(kind) ? event_kinds.at(kind) : kind;
+  std::ranges::sort(key);
+  return key;
+}
+
 EqualParts::EqualParts(const Topology& topology, const System& system) {
   const std::vector<std::vector<EntryList>> classes = find_equal_parts(topology);
   if (classes.empty()) return;
@@ -54,6 +63,7 @@ EqualParts::EqualParts(const Topology& topology, const System& system) {
   for (const TopologyService& service : topology.services) names.push_back(service.name);
 
   const ImpactIndexer indexer(system);
+  const EventKinds kinds(system);
   for (const std::vector<EntryList>& parts : classes) {
     const double share = 1.0 / static_cast<double>(parts.size());
     const EntryList& first = parts.front();
@@ -71,6 +81,10 @@ EqualParts::EqualParts(const Topology& topology, const System& system) {
       for (std::size_t i = 0; i < part.size(); ++i) {
         pair_ids(events, names[first[i]], names[part[i]], swap.events);
         pair_ids(components, names[first[i]], names[part[i]], swap.components);
+      }
+      for (const auto [a, b] : swap.events) {
+        if (kinds[EventSourceId(a)] != kinds[EventSourceId(b)])
+          swap.event_kinds[kinds[EventSourceId(a)]] = kinds[EventSourceId(b)];
       }
       auto to = services[names[first[0]]].begin();
       for (const std::uint32_t s : services[names[part[0]]]) {
@@ -93,7 +107,7 @@ void EqualParts::average_service(std::size_t service, DowntimeAndLossLedger& led
   using Totals = WeightedServiceTotals;
   const auto [first, share] = class_of(service);
   const Swap& swap = swaps_by_service_.at(service);
-  const Totals from = std::exchange(ledger.service_totals[service], {});
+  Totals from = std::exchange(ledger.service_totals[service], {});
   Totals& to = ledger.service_totals[first];
   for (const auto total :
        {&Totals::outage_count, &Totals::first_outage_count, &Totals::service_hours_downtime_s,
@@ -110,6 +124,10 @@ void EqualParts::average_service(std::size_t service, DowntimeAndLossLedger& led
   for (const auto& [cut, down_s] : from.downtime_by_cut_set)
     to.downtime_by_cut_set[swap(cut)] += share * down_s;
   append_scaled(from.outage_durations_s, share, to.outage_durations_s);
+  if (!swap.event_kinds.empty()) {
+    for (IncidentRecord& record : from.incidents)
+      record.incident = ledger.incident_keys.of_kinds(swap.of_incident(*record.incident));
+  }
   append_scaled(from.incidents, share, to.incidents);
 }
 
@@ -144,6 +162,9 @@ void EqualParts::copy_to_members(const System& system, RunsSummary& block) const
     rename(sums.downtime_by_cut_set);
     if (sums.extra_measure_sums.contains(kFailedRequestsByCause))
       rename(sums.extra_measure_sums[kFailedRequestsByCause]);
+    if (entry.second.event_kinds.empty()) continue;
+    copy_incident_sums(incidents.at(class_of(entry.first).first),
+                       std::bind_front(&Swap::of_incident, &entry.second), sums.extra_measure_sums);
   }
   for (auto& [first, sums] : incidents) block.services[first].extra_measure_sums.merge(sums);
   const auto copy_sizes = [&](std::size_t from, std::size_t to) {

@@ -25,8 +25,10 @@ class EqualParts {
   /// Exchanges the ids of a member's part with those of the first member's.
   struct Swap {
     std::map<std::uint32_t, std::uint32_t> events, components;
+    std::map<std::uint32_t, std::uint32_t> event_kinds;  ///< only those that the parts do not share
     std::uint32_t operator()(std::uint32_t event) const;
     CutSet operator()(CutSet cut) const;
+    IncidentKey of_incident(IncidentKey key) const;
   };
   struct Member {
     std::size_t first = 0;

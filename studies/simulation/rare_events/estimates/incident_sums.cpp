@@ -1,7 +1,7 @@
 #include "studies/simulation/rare_events/estimates/incident_sums.hpp"
 
 #include <array>
-#include <iterator>
+#include <ranges>
 #include <sstream>
 
 #include <fmt/ranges.h>
@@ -22,6 +22,11 @@ constexpr std::string_view kIncidentOutagesPrefix = "incident_outages ";
 constexpr std::string_view kIncidentLossesPrefix = "incident_losses ";
 // Its only sub-key is the service that holds the incidents.
 constexpr const char* kSharedIncidentsKey = "shares_incidents_of";
+
+IncidentKey parse_incident_key(const std::string& numbers) {
+  std::istringstream in(numbers);
+  return std::ranges::to<IncidentKey>(std::views::istream<std::uint32_t>(in));
+}
 
 }  // namespace
 
@@ -76,6 +81,16 @@ KeyedSums extract_incident_sums(std::size_t service, RunsSummary& block) {
   return incidents;
 }
 
+void copy_incident_sums(const KeyedSums& incidents,
+                        const std::function<IncidentKey(IncidentKey)>& rename, KeyedSums& to) {
+  to.erase(kSharedIncidentsKey);
+  for (const auto& [key, values] : incidents) {
+    const std::size_t prefix_size = key.find(' ') + 1;
+    to[fmt::format("{}{}", key.substr(0, prefix_size),
+                   fmt::join(rename(parse_incident_key(key.substr(prefix_size))), " "))] = values;
+  }
+}
+
 std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branches,
                                                        std::size_t service) {
   const KeyedSums& own = branches.services[service].extra_measure_sums;
@@ -87,9 +102,8 @@ std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branch
         std::pair(kIncidentOutagesPrefix, &IncidentSums::outage_lengths_s),
         std::pair(kIncidentLossesPrefix, &IncidentSums::recovery_points_s)}) {
     for (const auto& [key, values] : sums) {
-      if (!key.starts_with(prefix)) continue;
-      std::istringstream numbers(key.substr(prefix.size()));
-      incidents[IncidentKey(std::istream_iterator<std::uint32_t>(numbers), {})].*member = values;
+      if (key.starts_with(prefix))
+        incidents[parse_incident_key(key.substr(prefix.size()))].*member = values;
     }
   }
   return incidents;

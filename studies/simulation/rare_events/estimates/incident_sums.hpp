@@ -1,6 +1,8 @@
 // The sums of a service's incidents over runs of rare-event sampling, as its blocks hold them.
 #pragma once
 
+#include <functional>
+
 #include "studies/simulation/estimate/estimates.hpp"
 #include "studies/simulation/rare_events/estimates/histogram.hpp"
 
@@ -20,6 +22,9 @@ void add_incident_records(const std::vector<IncidentRecord>& records, KeyedSums&
 /// Takes the incidents out of the sums of `service`, and leaves a reference to it. Equal services
 /// that copy those sums then share its incidents, which are large.
 KeyedSums extract_incident_sums(std::size_t service, RunsSummary& block);
+/// Gives a service its own copy of such sums, under the keys that `rename` returns.
+void copy_incident_sums(const KeyedSums& incidents,
+                        const std::function<IncidentKey(IncidentKey)>& rename, KeyedSums& to);
 std::map<IncidentKey, IncidentSums> read_incident_sums(const RunsSummary& branches,
                                                        std::size_t service);
 

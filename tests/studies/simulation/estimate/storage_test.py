@@ -67,6 +67,20 @@ class ErasureSets(Case):
             self.nines("spof", text, "--check")
 
 
+class SeparateArrays(Case):
+    def test_the_incidents_of_one_name_no_disk_of_another(self):
+        disks = "afr: 30 %, mttr: 24h, destroys_data: true, domain: room"
+        array = "policy: raid, level: 6, rebuild: 5d, backup: {every: 1d, restore: 5d}"
+        text = f"""nines: 1
+domains: {{room: {{failures: {{fire: {{mttf: 20y, mttr: 7d, destroys_data: true}}}}}}}}
+components: {{"a-[1..4]": {{{disks}}}, "b-[1..4]": {{{disks}}}}}
+groups: {{left: {{members: a-*, {array}}}, right: {{members: b-*, {array}}}}}
+services: {{one: {{through: left}}, two: {{through: right}}}}
+"""
+        result = json.loads(self.nines("run", text, "--json", "--threads=1"))
+        self.assertNotIn('"b-', json.dumps(result["services"]["one"]["incidents"]))
+
+
 class Monitors(Case):
     def test_one_of_two_rooms_holds_their_majority(self):
         text = two_rooms("monitors: 3")
@@ -112,6 +126,10 @@ class Pools(Case):
         self.assertEqual(service["unlisted_share"]["value"], 0)
         self.assert_covers(service["unavailability"], 1 - sum(
             math.comb(30, k) * HOST_DOWN ** k * (1 - HOST_DOWN) ** (30 - k) for k in range(3)))
+
+    def test_spof_states_a_rule_for_the_disks_of_a_pool(self):
+        text = storage(24, 288, "policy: pool, replicas: 3, monitors: 0, data: 900TB")
+        self.assertIn("any 2 of the 3 disks of a placement group", self.nines("spof", text))
 
     def test_a_pool_that_has_lost_data_is_down_for_a_day(self):
         faults = ", ".join(f"{{of: disk-{d}, mode: dead, when: {{at: 1h}}, for: 1h}}"
@@ -252,6 +270,15 @@ services: {{objects: {{through: store, workload: {{writes: 100/s}}}}}}
 
     LOSSES_PER_SET = 3 * 0.1 ** 3 / 365 ** 2
     RING = "policy: quorum, election: none, shards: {}"
+
+    def test_spof_says_once_what_holds_for_every_shard(self):
+        text = """nines: 1
+components: {"db-[1..6]": {mttf: 1y, mttr: 4h}}
+groups: {store: {policy: primary_replica, members: db-*, shards: 12, replicas: 3, failover: 5s,
+                 detection: {delay: {down: 10s}}, replication: {lag: 1s}}}
+services: {objects: {through: store}}
+"""
+        self.assertEqual(self.nines("spof", text).count("detection takes time  and 11 like it"), 1)
 
     def test_a_ring_loses_keys_with_any_three_nodes(self):
         service = self.service(30, self.RING.format(30))
