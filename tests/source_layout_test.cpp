@@ -128,6 +128,27 @@ TEST(Folders, OfStudiesIncludeOnlyEarlierOnes) {
   }
 }
 
+TEST(PageRenderers, KnowNoneOfTheProductsSubjects) {
+  const std::regex include("^#include \"(.*)\"");
+  const std::regex allowed(
+      "(engine/base|studies/report/page|gui/(pages|style|charts))/.*|"
+      "studies/report/(format/(localiser|mark\\w+|text|output_file)|charts/(svg_)?chart)\\.hpp");
+  const std::regex subject("^[^/]*(downtime|outage|objective|topology|failover|verdict|design)",
+                           std::regex::icase);
+  ASSERT_FALSE(source_files("studies/report/page").empty());
+  for (const char* folder : {"studies/report/page", "gui/pages"}) {
+    for (const fs::path& path : source_files(folder)) {
+      for (const std::string& line : read_lines(path)) {
+        std::smatch match;
+        EXPECT_TRUE(!std::regex_search(line, match, include) ||
+                    std::regex_match(match[1].str(), allowed))
+            << path << ": " << line;
+        EXPECT_FALSE(std::regex_search(line, subject)) << path << ": " << line;
+      }
+    }
+  }
+}
+
 TEST(Headers, StartWithACommentAndHavePragmaOnce) {
   for (const char* folder : kLayers) {
     for (const fs::path& path : source_files(folder)) {

@@ -142,9 +142,9 @@ void lay_out_recommendation(PaintedPage& page, const PurchaseAnalysis& purchase,
   const double width = has_two_columns ? (page.width() - kGap) / 2 : page.width();
   const auto add_notes = [&](const report::SummaryLines& lines, QPointF at) {
     for (const report::SummaryLine& line : lines) {
-      const auto color = line.tone == report::SummaryTone::bad       ? &Theme::bad
-                         : line.tone == report::SummaryTone::warning ? &Theme::warning
-                                                                     : &Theme::muted_text;
+      const auto color = line.tone == report::Tone::bad       ? &Theme::bad
+                         : line.tone == report::Tone::warning ? &Theme::warning
+                                                              : &Theme::muted_text;
       at.setY(page.add_text(to_qstring(line.label + ": " + line.text), {FontSize::caption, color},
                             at, width)
                   .bottom());

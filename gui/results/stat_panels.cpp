@@ -76,7 +76,7 @@ double add_figure(PaintedPage& page, PageColumn column, const report::KeyFigure&
 /// Adds the objective and, beside it if there is room, its outcome. Returns the bottom y.
 double add_verdict(PaintedPage& page, PageColumn column, const report::ObjectiveVerdict& verdict) {
   constexpr double kIndent = 28.0;
-  const report::SummaryTone tone = report::tone_of(verdict.verdict);
+  const report::Tone tone = report::tone_of(verdict.verdict);
   const Glyph glyph = verdict.verdict == Verdict::met      ? Glyph::check
                       : verdict.verdict == Verdict::missed ? Glyph::cross
                                                            : Glyph::warning;
@@ -134,7 +134,7 @@ double add_panel_contents(PaintedPage& page, double y, std::span<const report::K
 
 }  // namespace
 
-QColor Theme::*tone_color(report::SummaryTone tone) {
+QColor Theme::*tone_color(report::Tone tone) {
   constexpr std::array kColors{&Theme::text, &Theme::good, &Theme::warning, &Theme::bad};
   return kColors.at(static_cast<std::size_t>(tone));
 }

@@ -9,7 +9,7 @@
 
 namespace nines::gui {
 
-QColor Theme::*tone_color(report::SummaryTone tone);
+QColor Theme::*tone_color(report::Tone tone);
 
 /// Adds a panel for each figure, side by side if they fit, and returns the bottom y. With
 /// `remedies`, a panel offers to enter the input that its figure lacks.

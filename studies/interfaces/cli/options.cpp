@@ -162,6 +162,26 @@ void add_color_option(Command& command, report::OutputOptions& output) {
       .one_of({"auto", "always", "never"});
 }
 
+void add_language_option(Command& command, report::OutputOptions& output) {
+  command
+      .add_option(
+          "--language",
+          [&output](const std::string& code) {
+            output.language = code == "ko" ? report::Language::korean : report::Language::english;
+          },
+          "Language of the text and of reports. Default: en")
+      .one_of({"en", "ko"});
+}
+
+void add_markdown_flag(Command& command, report::OutputOptions& output) {
+  OptionHandle flag = command.add_flag("--markdown", output.markdown, "Print the text as Markdown");
+  for (const CommandInfo::Argument& argument : command.info().arguments) {
+    for (const char* const format : {"--json", "--csv", "--table"}) {
+      if (std::ranges::contains(argument.names, format)) flag.excludes(format);
+    }
+  }
+}
+
 void add_strict_flag(Command& command, bool& is_strict, const std::string& condition) {
   command.add_flag("--strict", is_strict, "With --check, also exit with 1 if " + condition)
       .requires_option("--check");

@@ -63,6 +63,9 @@ void add_output_options(Command& command, report::OutputOptions& output,
 /// Adds `--table`. Call this after `--json` and `--csv` have been added, since it excludes them.
 void add_dataframe_csv_flag(Command& command, report::OutputOptions& output);
 void add_color_option(Command& command, report::OutputOptions& output);
+void add_language_option(Command& command, report::OutputOptions& output);
+/// Adds `--markdown`, which excludes those of `--json`, `--csv` and `--table` that the command has.
+void add_markdown_flag(Command& command, report::OutputOptions& output);
 
 /// Each of these functions registers one subcommand of `nines`.
 void add_list_command(Command& program);

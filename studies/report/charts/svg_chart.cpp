@@ -68,4 +68,11 @@ std::string plot_svg(const Plot& plot, const Chart& chart) {
   return svg;
 }
 
+std::string chart_svg(const Chart& chart, const Localiser& i18n) {
+  constexpr Box kArea{52, 18, 220, 90};
+  return fmt::format(R"(<svg viewBox="0 0 {} {}" font-size="10">{}</svg>)", kChartWidth,
+                     kArea.bottom() + kAxisHeight,
+                     plot_svg(lay_out_svg_plot(chart, kArea, i18n), chart));
+}
+
 }  // namespace nines::report

@@ -25,4 +25,7 @@ Plot lay_out_svg_plot(const Chart& chart, const Box& area, const Localiser& i18n
 std::string plot_svg(const Plot& plot, const Chart& chart);
 inline constexpr double kAxisHeight = 30.0;
 
+/// Returns an `svg` element with the whole chart, without its title and subtitle.
+std::string chart_svg(const Chart& chart, const Localiser& i18n);
+
 }  // namespace nines::report

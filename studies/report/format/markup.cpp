@@ -21,6 +21,16 @@ std::string escape_html(std::string_view text) {
   return out;
 }
 
+std::string html_with_code(std::string_view text) {
+  std::string html = escape_html(text);
+  for (std::size_t open = 0; (open = html.find('`', open)) != std::string::npos;) {
+    const std::size_t close = html.find('`', open + 1);
+    if (close == std::string::npos) break;
+    html.replace(close, 1, "</code>").replace(open, 1, "<code>");
+  }
+  return html;
+}
+
 std::string html_tag(const char* name, const std::string& content, const std::string& css_class) {
   return fmt::format("<{0}{2}>{1}</{0}>", name, content,
                      css_class.empty() ? "" : " class=\"" + css_class + "\"");

@@ -10,6 +10,8 @@
 namespace nines::report {
 
 std::string escape_html(std::string_view text);
+/// Escapes `text`, and sets what it has between backticks as code.
+std::string html_with_code(std::string_view text);
 /// Returns an HTML element, such as "<b>content</b>". `content` is not escaped.
 std::string html_tag(const char* name, const std::string& content,
                      const std::string& css_class = "");

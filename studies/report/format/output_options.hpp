@@ -3,6 +3,8 @@
 
 #include <stdexcept>
 
+#include "studies/report/format/localiser.hpp"
+
 namespace nines::report {
 
 /// An invalid option or argument. The program exits with code 2.
@@ -18,6 +20,8 @@ struct OutputOptions {
   bool json = false;
   bool csv = false;
   bool dataframe_csv = false;  ///< `--table`: CSV with the same columns in all commands
+  bool markdown = false;
+  Language language = Language::english;  ///< of pages; JSON and CSV are always in English
   bool quiet = false;
   bool force = false;  ///< output files may replace other files
 };

@@ -108,7 +108,7 @@ SummaryLines chosen_design_notes(const Localiser& i18n, const PurchaseAnalysis& 
                                  : i18n(spofs.size() == 1 ? "{} is a single point of failure"
                                                           : "{} are single points of failure",
                                         i18n.join_names(spofs, kMaxNamesInDesignNote)),
-                   spofs.empty() ? SummaryTone{} : SummaryTone::warning});
+                   spofs.empty() ? Tone{} : Tone::warning});
   if (purchase.search && !spofs.empty())
     lines.push_back({i18n("Without SPOF"), redundant_design_text(i18n, purchase)});
   return lines;
@@ -132,7 +132,7 @@ SummaryLines search_notes(const Localiser& i18n, const PurchaseAnalysis& purchas
     text += i18n(". Brackets count the members in {}", names(search.domain_orders));
   SummaryLines lines{{i18n("Searched"), text}};
   const auto warn = [&](const std::string& warning) {
-    lines.push_back({i18n("Warning"), warning, SummaryTone::warning});
+    lines.push_back({i18n("Warning"), warning, Tone::warning});
   };
   if (!search.is_complete) warn(i18n("the search ended early; plan again from the chosen design"));
   if (const auto closest = purchase.chosen_or_closest_design_index;

@@ -213,7 +213,7 @@ PageBlock size_block(const PurchaseReportFormatter& p) {
     const bool is_new = std::exchange(label, line.label) != line.label;
     const std::string text = escape_html(line.text);
     block.html += html_tag("dt", is_new ? line.label : "") +
-                  html_tag("dd", text, line.tone == SummaryTone::bad ? "miss" : "");
+                  html_tag("dd", text, line.tone == Tone::bad ? "miss" : "");
     block.height_mm += 3.7 * std::ceil(displayed_width(text) / 110);
   }
   if (block.html.empty()) return {};

@@ -130,10 +130,10 @@ std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purc
                          ? fmt::format("choose design {}: {}", *typical.chosen_index + 1,
                                        study.design_title(*typical.chosen_index))
                          : "no design meets the objectives"),
-         SummaryTone::bad});
+         Tone::bad});
   }
   if (const std::string assumed = assumed_text(english, chosen); !assumed.empty())
-    lines.push_back({"Assumed", assumed, SummaryTone::warning});
+    lines.push_back({"Assumed", assumed, Tone::warning});
   return lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
 }
 

@@ -25,7 +25,7 @@ SummaryLine backtest_line(const Backtest& backtest, Language language) {
     findings.push_back(i18n("fewer outages than forecast (do the records miss short ones?)"));
   if (!findings.empty())
     text += i18n(". That is unlikely under the model: {}", join(findings, ", "));
-  return {i18n("History"), text, findings.empty() ? SummaryTone::plain : SummaryTone::warning};
+  return {i18n("History"), text, findings.empty() ? Tone::plain : Tone::warning};
 }
 
 Json backtest_json(const Backtest& backtest) {

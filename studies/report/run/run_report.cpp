@@ -42,26 +42,15 @@ PurchaseAnalysis analyse_run(const RunReportContent& content) {
   return analysis;
 }
 
-/// Escapes a line of the summary, and sets what it has between backticks as code.
-std::string summary_line_html(const std::string& text) {
-  std::string html = escape_html(text);
-  for (std::size_t open = 0; (open = html.find('`', open)) != std::string::npos;) {
-    const std::size_t close = html.find('`', open + 1);
-    if (close == std::string::npos) break;
-    html.replace(close, 1, "</code>").replace(open, 1, "<code>");
-  }
-  return html;
-}
-
 std::string run_summary_html(const PurchaseReportFormatter& p, const RunReportContent& content) {
-  constexpr std::array kClasses{"", "good", "warn", "miss"};  // by `SummaryTone`
+  constexpr std::array kClasses{"", "good", "warn", "miss"};  // by `Tone`
   const RunSummaryText& summary = content.summary;
   std::string rows;
   std::string previous_label;
   for (const SummaryLine& line : summary.lines) {
     const bool is_repeated = std::exchange(previous_label, line.label) == line.label;
     rows += html_tag("tr", html_tag("td", is_repeated ? "" : escape_html(line.label), "tight") +
-                               html_tag("td", summary_line_html(line.text),
+                               html_tag("td", html_with_code(line.text),
                                         kClasses.at(static_cast<std::size_t>(line.tone))));
   }
   std::string scope =

@@ -97,7 +97,7 @@ SummaryLines config_difference_lines(const ConfigDifference& difference) {
   }
   for (const std::string& sentence :
        shortened_list(dropped_sentences(difference), kMaxListedChanges))
-    lines.push_back({"Warning:", sentence, SummaryTone::warning});
+    lines.push_back({"Warning:", sentence, Tone::warning});
   return lines;
 }
 

@@ -82,7 +82,7 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
         {"Incomplete",
          fmt::format("runs are missing in {} of {}",
                      std::ranges::count(designs, false, &EstimatedDesign::is_complete), total),
-         SummaryTone::warning});
+         Tone::warning});
   }
   if (!std::ranges::all_of(designs, &EstimatedDesign::is_of_this_release)) {
     lines.push_back(
@@ -90,15 +90,15 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
          fmt::format("these figures are from nines {}, and only the differences and verdicts are "
                      "derived by {}; `nines study resume` archives them and simulates again",
                      estimates.format_other_simulator_versions(), version()),
-         SummaryTone::warning});
+         Tone::warning});
   }
   for (const Diagnostic& column : loaded.missing_units_in_table)
-    lines.push_back({"Warning", column.message.english(), SummaryTone::warning});
+    lines.push_back({"Warning", column.message.english(), Tone::warning});
   if (loaded.study->solved_form == DistributionForm::memoryless) {
     lines.push_back({"Warning",
                      "`memoryless` made all times exponential, so the figures are not exact for "
                      "the topology as written",
-                     SummaryTone::warning});
+                     Tone::warning});
   }
   const auto lacking = std::ranges::count_if(designs, needs_rare_event_sampling);
   if (lacking > 0 && !samples_rare_events(loaded.study->campaign.effort) &&
@@ -107,14 +107,14 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
                      fmt::format("rare causes may be missing in {} of {}; to sample them, write "
                                  "`precision: 10 %`, without `runs` or --no-rare-events",
                                  lacking, total),
-                     SummaryTone::warning});
+                     Tone::warning});
   }
   if (const AssumptionList assumed = unchecked_in_any_design(estimates); !assumed.empty()) {
-    lines.push_back({"Assumed", unchecked_claims_text(Localiser(Language::english), assumed),
-                     SummaryTone::warning});
+    lines.push_back(
+        {"Assumed", unchecked_claims_text(Localiser(Language::english), assumed), Tone::warning});
   }
   if (const std::string text = checked_assumptions_text(estimates); !text.empty())
-    lines.push_back({"Assumed", text, SummaryTone::warning});
+    lines.push_back({"Assumed", text, Tone::warning});
   for (const Verdict verdict : {Verdict::missed, Verdict::not_shown})
     append(lines, verdict_caveats(estimates, verdict));
   return lines;

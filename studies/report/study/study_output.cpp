@@ -619,8 +619,7 @@ std::string comparison_text(const Comparison& comparison,
   SummaryLines assumed;
   for (const ComparedDesign& design : comparison.designs) {
     const std::string text = assumed_text(Localiser(Language::english), design.estimates);
-    if (!text.empty())
-      assumed.push_back({"Assumed", design.name + ": " + text, SummaryTone::warning});
+    if (!text.empty()) assumed.push_back({"Assumed", design.name + ": " + text, Tone::warning});
   }
   if (!assumed.empty()) out += summary_lines_text(assumed, style) + "\n";
   out += fill_of_designs_text(comparison, style);

@@ -311,7 +311,7 @@ SummaryLines assumed_lines(const SummaryContext& context) {
   if (notable.empty()) return {};
   SummaryLines lines{{.label = i18n("Assumed"),
                       .text = assumed_text(i18n, estimates),
-                      .tone = SummaryTone::warning,
+                      .tone = Tone::warning,
                       .is_downtime_caveat = true}};
   Remedy remedy{Remedy::Kind::enter_typical_values};
   for (const Assumption* const assumption : notable) {
@@ -333,7 +333,7 @@ SummaryLines warning_lines(const SummaryContext& context) {
     if (text.empty()) return;
     lines.push_back({.label = i18n("Warning"),
                      .text = text,
-                     .tone = SummaryTone::warning,
+                     .tone = Tone::warning,
                      .remedies = std::move(remedies)});
   };
   const bool was_interrupted = context.report.outcome.stop_reason == StopReason::interrupt;
@@ -411,13 +411,13 @@ SummaryLines input_quality_lines(const SummaryContext& context) {
   }
   if (context.report.input_uncertainty == nullptr && !context.is_for_terminal()) {
     return {{label, i18n("{}; their uncertainty ranges are not included above", sources),
-             SummaryTone::warning}};
+             Tone::warning}};
   }
   if (context.report.input_uncertainty == nullptr) {
     return {{label,
              i18n("{0}; {2} not sampled (add --input-uncertainty 60)", sources, range_count,
                   format_count(static_cast<std::size_t>(range_count), "range")),
-             SummaryTone::warning}};
+             Tone::warning}};
   }
   SummaryLines lines;
   const std::vector<std::string> dominant = most_influential_input_labels(context, inputs);

@@ -219,9 +219,8 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   for (const auto& [service, loss] : first_n(losses, kMaxLines)) {
     const std::string text = data_loss_text(context.i18n, context.estimates.rate_basis, loss);
     if (text.empty()) continue;
-    lines.push_back(
-        {label, losses.size() > 1 ? fmt::format("{}: {}", service, text) : text,
-         loss.names_of_groups_with_losses.empty() ? SummaryTone::plain : SummaryTone::warning});
+    lines.push_back({label, losses.size() > 1 ? fmt::format("{}: {}", service, text) : text,
+                     loss.names_of_groups_with_losses.empty() ? Tone::plain : Tone::warning});
     lines.back().dispensability = lines.size() > 1 ? 4 : 0;
   }
   if (losses.size() > kMaxLines && !lines.empty()) {
@@ -240,7 +239,7 @@ SummaryLines durability_lines(const SummaryContext& context) {
   if (!was_seen && service->durability_nines->low < 1) return {};  // too few runs to say anything
   return {{.label = context.i18n("Durability"),
            .text = permanent_loss_sentence(context, *service),
-           .tone = was_seen ? SummaryTone::warning : SummaryTone::plain,
+           .tone = was_seen ? Tone::warning : Tone::plain,
            .dispensability = was_seen ? 0 : 4}};
 }
 
@@ -266,7 +265,7 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
 
 std::size_t count_missed_objectives(const SummaryContext& context, const ServiceEstimates& s) {
   return static_cast<std::size_t>(
-      std::ranges::count(service_verdict_lines(context, s), SummaryTone::bad, &SummaryLine::tone));
+      std::ranges::count(service_verdict_lines(context, s), Tone::bad, &SummaryLine::tone));
 }
 
 /// A service needs a row for its downtime, and about two for each objective that it misses.
@@ -294,7 +293,7 @@ SummaryLine unlisted_services_line(const SummaryContext& context, std::size_t li
     return {"…", i18n("services that are at least as available, not shown: {}", count)};
   return {"…",
           i18n("other services: {}; an objective is MISSED by {}", count, i18n.join_names(missing)),
-          SummaryTone::bad};
+          Tone::bad};
 }
 
 SummaryLines recovery_fill_and_cost_lines(const SummaryContext& context) {

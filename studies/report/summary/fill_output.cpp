@@ -81,7 +81,7 @@ SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill) {
                                                               : 2;
     lines.push_back({.label = i18n.in_context("fill level")("Full"),
                      .text = fill_text(i18n, f),
-                     .tone = is_too_full ? SummaryTone::warning : SummaryTone::plain,
+                     .tone = is_too_full ? Tone::warning : Tone::plain,
                      .dispensability = dispensability,
                      .is_also_in_details = true});
   }

@@ -16,17 +16,17 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
   for (const RuleVerdict& verdict : verdicts) {
     if (!verdict.is_met) {
       lines.push_back(
-          {i18n("Rules"), i18n("MISSED {}", broken_rule_text(i18n, verdict)), SummaryTone::bad});
+          {i18n("Rules"), i18n("MISSED {}", broken_rule_text(i18n, verdict)), Tone::bad});
     } else if (verdict.is_withheld) {
-      lines.push_back({i18n("Rules"), i18n("NOT SHOWN: {}", broken_rule_text(i18n, verdict)),
-                       SummaryTone::warning});
+      lines.push_back(
+          {i18n("Rules"), i18n("NOT SHOWN: {}", broken_rule_text(i18n, verdict)), Tone::warning});
     } else {
       kept.push_back(i18n(verdict.name) +
                      (verdict.finding.empty() ? "" : " (" + i18n(verdict.finding) + ")"));
     }
   }
   if (!kept.empty())
-    lines.push_back({i18n("Rules"), i18n("met: {}", join(kept, "; ")), SummaryTone::good});
+    lines.push_back({i18n("Rules"), i18n("met: {}", join(kept, "; ")), Tone::good});
   for (SummaryLine& line : lines) line.is_also_in_details = true;
   return lines;
 }

@@ -74,7 +74,7 @@ SummaryLines incident_table(const SummaryContext& context) {
     lines.push_back({.label = {}, .text = std::move(text), .is_table_row = true});
   lines.front().starts_section = true;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    lines[i + 1].tone = rows[i].misses_objective ? SummaryTone::bad : SummaryTone::plain;
+    lines[i + 1].tone = rows[i].misses_objective ? Tone::bad : Tone::plain;
     constexpr std::array<int, kMaxIncidents> kDispensability{0, 1, 3, 6};
     lines[i + 1].dispensability = kDispensability.at(rows[i].priority);
   }
@@ -145,11 +145,11 @@ bool shorten(SummaryLines& lines) {
   return after_blank != lines.rend() && std::exchange(after_blank->starts_section, false);
 }
 
-std::string with_tone(const AnsiStyle& style, SummaryTone tone, const std::string& text) {
-  return tone == SummaryTone::good      ? style.good(text)
-         : tone == SummaryTone::warning ? style.warning(text)
-         : tone == SummaryTone::bad     ? style.bad(text)
-                                        : text;
+std::string with_tone(const AnsiStyle& style, Tone tone, const std::string& text) {
+  return tone == Tone::good      ? style.good(text)
+         : tone == Tone::warning ? style.warning(text)
+         : tone == Tone::bad     ? style.bad(text)
+                                 : text;
 }
 
 }  // namespace
@@ -193,6 +193,12 @@ SummaryContext make_summary_context(const RunReportData& report, const SummaryOp
   return context;
 }
 
+LabelledLines to_labelled_lines(const SummaryLines& lines) {
+  LabelledLines out;
+  for (const SummaryLine& line : lines) out.push_back({line.label, {line.text, line.tone}});
+  return out;
+}
+
 SummaryLines import_summary_lines(const ImportSummary& summary, Language language) {
   constexpr std::size_t kMaxNotReadItems = 12;
   const Localiser i18n(language);
@@ -220,7 +226,7 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
   summary.is_of_import = context.is_import();
   SummaryLines& lines = summary.lines;
   if (context.top_level_services.empty()) {
-    lines = {{context.i18n("Warning"), context.i18n("No run finished"), SummaryTone::bad}};
+    lines = {{context.i18n("Warning"), context.i18n("No run finished"), Tone::bad}};
     return summary;
   }
   SummaryLines assumed = assumed_lines(context);

@@ -7,13 +7,12 @@
 #include <vector>
 
 #include "studies/report/format/localiser.hpp"
+#include "studies/report/page/page.hpp"
 #include "studies/report/summary/remedy.hpp"
 #include "studies/report/summary/run_report_data.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
 namespace nines::report {
-
-enum class SummaryTone : unsigned char { plain, good, warning, bad };
 
 /// Where a terminal shows a line. The GUI and the HTML report show all.
 enum class TerminalPlace : unsigned char {
@@ -25,7 +24,7 @@ enum class TerminalPlace : unsigned char {
 struct SummaryLine {
   std::string label;  ///< consecutive lines with the same label show it only once
   std::string text;
-  SummaryTone tone = SummaryTone::plain;
+  Tone tone = Tone::plain;
   bool is_downtime_caveat = false;  ///< a warning that must accompany the downtime figure
   bool starts_section = false;      ///< the terminal shows a blank line before it
   std::vector<Remedy> remedies = {};
@@ -36,6 +35,7 @@ struct SummaryLine {
   bool is_table_row = false;  ///< `text` starts in the first column, and is not wrapped
 };
 using SummaryLines = std::vector<SummaryLine>;
+LabelledLines to_labelled_lines(const SummaryLines& lines);
 
 struct RunSummaryText {
   std::string topology_name;

@@ -103,10 +103,10 @@ std::string main_cause_note(const Localiser& i18n, const Assessment& assessment,
 
 }  // namespace
 
-SummaryTone tone_of(Verdict verdict) {
-  return verdict == Verdict::met      ? SummaryTone::good
-         : verdict == Verdict::missed ? SummaryTone::bad
-                                      : SummaryTone::warning;
+Tone tone_of(Verdict verdict) {
+  return verdict == Verdict::met      ? Tone::good
+         : verdict == Verdict::missed ? Tone::bad
+                                      : Tone::warning;
 }
 
 std::string share_of_periods_text(const Localiser& i18n, const ObjectiveEstimate& o, double share) {
@@ -188,10 +188,9 @@ SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment) {
   }
   for (const RuleVerdict& rule : assessment.rules) {
     if (!rule.is_met)
-      lines.push_back({i18n(rule.name), i18n("MISSED: {}", i18n(rule.finding)), SummaryTone::bad});
+      lines.push_back({i18n(rule.name), i18n("MISSED: {}", i18n(rule.finding)), Tone::bad});
     if (rule.is_withheld) {
-      lines.push_back(
-          {i18n(rule.name), i18n("NOT SHOWN: {}", i18n(rule.finding)), SummaryTone::warning});
+      lines.push_back({i18n(rule.name), i18n("NOT SHOWN: {}", i18n(rule.finding)), Tone::warning});
     }
   }
   return lines;

@@ -6,7 +6,7 @@
 
 namespace nines::report {
 
-SummaryTone tone_of(Verdict verdict);
+Tone tone_of(Verdict verdict);
 
 /// Formats a share of the periods in which an objective is judged: "86 % of years".
 std::string share_of_periods_text(const Localiser& i18n, const ObjectiveEstimate& objective,

@@ -68,7 +68,7 @@ SummaryLines services_by_verdict_lines(const SummaryContext& context) {
     if (verdicts.contains(s->name)) names[verdicts[s->name]].push_back(s->name);
   }
   std::vector<std::string> parts;
-  SummaryTone worst = SummaryTone::plain;
+  Tone worst = Tone::plain;
   const auto add = [&](Verdict verdict, const char* pattern) {
     if (names[verdict].empty()) return;
     parts.push_back(context.i18n(pattern, context.i18n.join_names(names[verdict])));
@@ -92,9 +92,7 @@ SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceE
     if (!is_per_service_objective(o) || o.subject != service.name) continue;
     const SummaryLine line = objective_line(context, o);
     lines.push_back({{}, line.label + ": " + line.text, line.tone});
-    lines.back().dispensability = line.tone == SummaryTone::good  ? 8
-                                  : line.tone == SummaryTone::bad ? 0
-                                                                  : 1;
+    lines.back().dispensability = line.tone == Tone::good ? 8 : line.tone == Tone::bad ? 0 : 1;
   }
   std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
   return lines;
