@@ -7,6 +7,7 @@
 #include <QPointer>
 
 #include "gui/style/formatting.hpp"
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/simulation/run/simulate.hpp"
 

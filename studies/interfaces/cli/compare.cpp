@@ -12,6 +12,7 @@
 #include "studies/planning/review/check_findings.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/study_json.hpp"
 #include "studies/report/study/pull_request.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/simulation/estimate/period.hpp"

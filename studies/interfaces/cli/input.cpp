@@ -10,6 +10,7 @@
 #include "studies/interfaces/cli/heap.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/parts_json.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/operations/alternatives.hpp"

@@ -13,6 +13,7 @@
 #include "studies/interfaces/cli/ranks.hpp"
 #include "studies/planning/review/topology_changes.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/review_json.hpp"
 #include "studies/report/review/review_output.hpp"
 #include "topologies/editing/changes/generator.hpp"
 

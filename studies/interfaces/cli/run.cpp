@@ -16,6 +16,8 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/parts_json.hpp"
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"

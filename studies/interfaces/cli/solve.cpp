@@ -11,6 +11,7 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/solve_json.hpp"
 #include "studies/report/run/solve_output.hpp"
 #include "studies/simulation/estimate/campaign.hpp"
 #include "studies/simulation/estimate/period.hpp"

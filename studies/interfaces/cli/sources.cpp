@@ -8,10 +8,9 @@
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
-#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
-#include "studies/report/run/report.hpp"
+#include "studies/report/json/sources_json.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/sweeps/sensitivity.hpp"
@@ -30,27 +29,6 @@ struct SourcesCommandOptions {
   unsigned threads = 0;
   report::OutputOptions output;
 };
-
-Row input_sensitivity_row(const InputSensitivity& effect, const SourceText& file) {
-  const NumericModelInput& input = effect.input;
-  const bool is_in_file =
-      !is_span_in_parts_catalogue(input.span) && !file.is_in_cli_option(input.span);
-  const auto ratio_json = [&](std::size_t range_end) {
-    return effect.low_and_high_downtime_ratios.at(range_end)
-               ? Json(effect.low_and_high_downtime_ratios.at(range_end).value_or(0.0))
-               : Json();
-  };
-  return {{{"path", input.key_path},
-           {"line", is_in_file ? Json(file.position(input.span.begin).line) : Json()},
-           {"text", input.text_as_written},
-           {"origin", input.cites_evidence() ? "source"
-                      : input.is_guess()     ? "round"
-                                             : "none"},
-           {"source", input.citation},
-           {"has_range", effect.has_uncertainty_range},
-           {"downtime_times_if_smaller", ratio_json(0)},
-           {"downtime_times_if_larger", ratio_json(1)}}};
-}
 
 std::string format_downtime_ratio(const std::optional<double>& ratio) {
   return !ratio          ? "·"
@@ -172,28 +150,15 @@ std::string format_catalogue(const report::AnsiStyle& style) {
   return out;
 }
 
-std::string format_json_or_csv(Json json, const InputSensitivityResults& analysis,
-                               const SourceText& file, const report::OutputOptions& output) {
-  std::vector<Row> rows{input_sensitivity_row({}, file)};
-  json["inputs"] = Json::array();
-  for (const InputSensitivity& effect : analysis.effects) {
-    rows.push_back(input_sensitivity_row(effect, file));
-    json["inputs"].push_back(rows.back().to_json());
-  }
-  return output.json ? json.dump(2) + "\n" : format_csv(rows);
-}
-
 int print_catalogue(const report::OutputOptions& output) {
   InputSensitivityResults analysis;
   for (const PartsCatalogueEntry& entry : catalogue_entries()) {
     for (const NumericModelInput& input : entry.inputs) analysis.effects.push_back({input, true});
   }
-  const Json header = {{"schema_version", report::kJsonSchemaVersion},
-                       {"command", "sources"},
-                       {"version", version()}};
-  report::print_stdout(report::wants_text_output(output)
-                           ? format_catalogue(report::AnsiStyle(output))
-                           : format_json_or_csv(header, analysis, SourceText("", ""), output));
+  report::print_stdout(
+      report::wants_text_output(output)
+          ? format_catalogue(report::AnsiStyle(output))
+          : report::format_sources_data(nullptr, analysis, SourceText("", ""), output));
   return kSuccess;
 }
 
@@ -220,11 +185,11 @@ int execute_sources(const SourcesCommandOptions& options) {
       options.skip_sensitivity_analysis ? list_inputs_to_vary(topology)
                                         : measure_input_effects(loaded, campaign, show_progress);
   status.clear();
-  print_result(report::wants_text_output(options.output)
-                   ? format_input_sources(topology, analysis, report::AnsiStyle(options.output))
-                   : format_json_or_csv(report::json_header("sources", topology), analysis,
-                                        loaded.source, options.output),
-               input, options.output);
+  print_result(
+      report::wants_text_output(options.output)
+          ? format_input_sources(topology, analysis, report::AnsiStyle(options.output))
+          : report::format_sources_data(&topology, analysis, loaded.source, options.output),
+      input, options.output);
   return interrupted_exit_code();
 }
 

@@ -7,6 +7,7 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/spof_json.hpp"
 #include "studies/report/run/spof_output.hpp"
 #include "studies/simulation/estimate/single_failures.hpp"
 #include "topologies/language/quantity.hpp"

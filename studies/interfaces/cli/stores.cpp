@@ -12,6 +12,7 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/output.hpp"
+#include "studies/report/json/study_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/study/html.hpp"
 #include "studies/report/study/study_output.hpp"

@@ -11,6 +11,7 @@
 #include "models/measures/service_hours.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
+#include "studies/report/json/study_json.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/study/study_output.hpp"

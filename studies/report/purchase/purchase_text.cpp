@@ -5,6 +5,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
+#include "studies/report/json/parts_json.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/summary/assumed.hpp"

@@ -4,7 +4,6 @@
 
 #include <string>
 
-#include "engine/base/json.hpp"
 #include "studies/report/format/localiser.hpp"
 #include "studies/report/format/text.hpp"
 #include "topologies/importing/common/import_result.hpp"
@@ -18,9 +17,5 @@ std::string import_summary_text(const ImportSummary& summary, const AnsiStyle& s
 /// Formats the lines as a Markdown list, followed by a blank line.
 std::string import_summary_markdown(const ImportSummary& summary,
                                     Language language = Language::english);
-
-/// Returns the value of the key "import" in a command's JSON output, in English.
-Json import_summary_json(const ImportSummary& summary);
-Json import_summary_schema();
 
 }  // namespace nines::report

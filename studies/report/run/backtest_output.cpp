@@ -2,7 +2,6 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/localiser.hpp"
-#include "studies/report/format/schema_builders.hpp"
 #include "studies/report/format/text.hpp"
 
 namespace nines::report {
@@ -26,33 +25,6 @@ SummaryLine backtest_line(const Backtest& backtest, Language language) {
   if (!findings.empty())
     text += i18n(". That is unlikely under the model: {}", join(findings, ", "));
   return {i18n("History"), text, findings.empty() ? Tone::plain : Tone::warning};
-}
-
-Json backtest_json(const Backtest& backtest) {
-  const auto figure = [](const Backtest::Figure& f) {
-    return Json{{"observed", f.observed}, {"low", f.low}, {"high", f.high}};
-  };
-  return {{"service", backtest.service},
-          {"period_s", backtest.period_s},
-          {"outages", figure(backtest.outages)},
-          {"downtime_s", figure(backtest.downtime_s)},
-          {"unlikely", backtest.is_unlikely()}};
-}
-
-Json backtest_schema() {
-  const Json figure = with_description(
-      object_schema_of({{"observed", with_description(kNumberType, "Total of the records")},
-                        {"low", kNumberType},
-                        {"high", kNumberType}}),
-      "The observed total, and the model's 98 % prediction interval");
-  return with_description(
-      object_schema_of({{"service", kStringType},
-                        {"period_s", with_description(kNumberType, "Time observed, without gaps")},
-                        {"outages", figure},
-                        {"downtime_s", figure},
-                        {"unlikely", with_description(kBooleanType,
-                                                      "Whether a total is outside its interval")}}),
-      "The forecast checked against the records of --history");
 }
 
 }  // namespace nines::report

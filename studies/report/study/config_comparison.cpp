@@ -12,7 +12,6 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/report/format/markdown.hpp"
-#include "studies/report/format/schema_builders.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "topologies/importing/kubernetes/kubernetes.hpp"
@@ -22,12 +21,6 @@ namespace {
 
 constexpr std::size_t kMaxListedChanges = 20;
 constexpr std::size_t kMaxChangesOnOneLine = 4;
-constexpr std::array<const char*, 5> kChangeKindKeys{"changed", "no_longer_simulated", "removed",
-                                                     "newly_simulated", "added"};
-
-const char* change_kind_key(const ConfigChange& change) {
-  return kChangeKindKeys.at(static_cast<std::size_t>(change.kind));
-}
 
 std::string describe_config_change(const ConfigChange& change) {
   if (change.kind != ConfigChange::Kind::changed) {
@@ -171,19 +164,6 @@ std::string same_topology_sentence(const DesignOrigin& baseline, const DesignOri
       "No change to simulate: {} and {} give the same topology.{}",
       markdown_code_span(baseline.name), markdown_code_span(design.name),
       not_read.empty() ? "" : " Not read: " + join(shortened_list(not_read, 2), "; "));
-}
-
-Json config_change_json(const ConfigChange& change) {
-  std::string object = change.object;
-  std::erase(object, '`');
-  Json json = {{"kind", change_kind_key(change)}, {"object", object}};
-  if (change.kind == ConfigChange::Kind::changed) {
-    json["key"] = change.key;
-    json["before"] = change.before.empty() ? Json() : Json(change.before);
-    json["after"] = change.after.empty() ? Json() : Json(change.after);
-  }
-  json["simulated"] = change.is_simulated;
-  return json;
 }
 
 }  // namespace
@@ -349,53 +329,6 @@ std::string config_comparison_text(const Comparison& comparison, const DesignOri
     out += summary_lines_text(config_difference_lines(*difference), style) + "\n";
   }
   return out;
-}
-
-void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
-  auto origin = origins.begin();
-  for (Json& design : designs) {
-    if (design.contains("problem") || origin == origins.end()) continue;
-    const auto& [name, summary, difference, findings, accepted, omitted, costs] = *origin++;
-    for (const CheckFinding& finding : findings) {
-      if (!design.contains("findings")) design["findings"] = Json::array();
-      design["findings"].push_back({{"name", finding.name}, {"text", finding.text}});
-    }
-    if (summary) design["import"] = import_summary_json(*summary);
-    if (!difference) continue;
-    design["same_topology"] = difference->has_same_topology;
-    design["changes"] = Json::array();
-    for (const ConfigChange& change : difference->changes)
-      design["changes"].push_back(config_change_json(change));
-    design["dropped"] = dropped_sentences(*difference);
-  }
-}
-
-Json design_origin_schemas() {
-  Json kinds = Json::array();
-  for (const char* const key : kChangeKindKeys) kinds.push_back(key);
-  const Json change = object_schema_of(
-      {{"kind", with_description({{"enum", kinds}}, "What happened to the object")},
-       {"object", with_description(kStringType, "The Kubernetes object, resource or section")},
-       {"simulated", with_description(kBooleanType, "Whether either topology has the object")}},
-      {{"key", with_description(kStringType, "The setting that changed")},
-       {"before", with_description(nullable(kStringType), "Its old value; null if not set")},
-       {"after", with_description(nullable(kStringType), "Its new value; null if not set")}});
-  const Json finding =
-      object_schema_of({{"name", with_description(kStringType, "The value for --accept")},
-                        {"text", with_description(kStringType, "What changed")}});
-  return {
-      {"import", import_summary_schema()},
-      {"findings", with_description(array_schema_of(finding),
-                                    "Changes that fail --check --strict until they are accepted")},
-      {"same_topology",
-       with_description(kBooleanType,
-                        "Whether the import gives the same topology as the first design. If "
-                        "all do, nothing is simulated")},
-      {"changes", with_description(array_schema_of(change),
-                                   "Settings and objects that differ from the first design")},
-      {"dropped", with_description(array_schema_of(kStringType),
-                                   "What requests needed in the first design and no longer "
-                                   "reach; this fails --check")}};
 }
 
 }  // namespace nines::report

@@ -2,11 +2,11 @@
 // and which changes the simulation cannot judge.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "engine/base/json.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "topologies/document/topology.hpp"
@@ -14,6 +14,14 @@
 #include "topologies/importing/data_findings.hpp"
 
 namespace nines::report {
+
+/// In the order of `ConfigChange::Kind`.
+inline constexpr std::array<const char*, 5> kChangeKindKeys{"changed", "no_longer_simulated",
+                                                            "removed", "newly_simulated", "added"};
+
+inline const char* change_kind_key(const ConfigChange& change) {
+  return kChangeKindKeys.at(static_cast<std::size_t>(change.kind));
+}
 
 /// How an imported design differs from the baseline, which is imported too.
 struct ConfigDifference {
@@ -75,10 +83,5 @@ std::optional<FailedRequestsHeadline> failed_requests_headline(const ComparedDes
 /// Returns the lines above the tables in a terminal, or "" if all designs are topologies.
 std::string config_comparison_text(const Comparison& comparison, const DesignOrigins& origins,
                                    const AnsiStyle& style);
-
-/// Adds the keys of imported designs to the list "designs" of the JSON output.
-void add_design_origins_json(Json& designs, const DesignOrigins& origins);
-/// Returns the schemas of these keys, by key.
-Json design_origin_schemas();
 
 }  // namespace nines::report

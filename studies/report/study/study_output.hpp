@@ -1,4 +1,4 @@
-// Formats the results of studies and comparisons as text tables, JSON and CSV.
+// Formats the results of studies and comparisons as text tables.
 #pragma once
 
 #include <algorithm>
@@ -24,11 +24,6 @@ SummaryLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& esti
 /// Says how the designs of a study with `method: solve` were evaluated.
 const char* study_solution_text(const Study& study);
 
-/// Returns reproducible JSON, which does not depend on how the study was split up or resumed.
-std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates);
-/// Returns CSV. `dataframe_csv` selects the standard columns, and adds the levels in SI units.
-std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
-                      bool dataframe_csv);
 /// Returns a table of the designs and, for a one-at-a-time sweep, the effect of each factor.
 std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
                        const AnsiStyle& style);
@@ -45,19 +40,6 @@ bool was_stopped_early(const Comparison& comparison);
 std::string comparison_text(const Comparison& comparison,
                             const std::vector<SkippedInvalidDesign>& skipped,
                             const Campaign& campaign, const AnsiStyle& style);
-/// Returns JSON. `stopped_by` ("time" or "interrupt") is included only if the result is partial.
-std::string comparison_json(const Comparison& comparison,
-                            const std::vector<SkippedInvalidDesign>& skipped,
-                            const DesignOrigins& origins, const Campaign& campaign,
-                            const std::string& stopped_by);
-/// Returns the same JSON for designs that were not simulated: no runs, estimates or differences.
-std::string unsimulated_comparison_json(const DesignOrigins& origins, const Campaign& campaign);
-std::string comparison_csv(const Comparison& comparison, bool dataframe_csv);
-
-/// These functions return the JSON Schemas of the outputs that list designs.
-std::string compare_output_schema();
-std::string plan_output_schema();
-std::string study_export_schema();
 
 /// Turns a measure key into plain words: "downtime_per_year_s" becomes "downtime a year".
 std::string format_measure_name(std::string measure);
@@ -124,7 +106,5 @@ OptionalTableColumns optional_columns_needed_by(const auto& designs) {
 }
 /// Returns whether a difference is significant, in words: "significantly less", "not significant".
 const char* significance_text(const DesignDifference& difference);
-/// Returns a row with the design's 1-based number and its level of each factor.
-Row design_levels_row(const Study& study, std::size_t design);
 
 }  // namespace nines::report

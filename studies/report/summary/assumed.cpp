@@ -5,7 +5,6 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
-#include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/findings.hpp"
 
 namespace nines::report {
@@ -24,37 +23,8 @@ std::vector<AssumptionList> grouped_by(const AssumptionList& assumptions, const 
   return groups;
 }
 
-std::vector<AssumptionList> by_idealisation(const AssumptionList& assumptions) {
-  return grouped_by(assumptions, [](const Assumption& a) { return a.idealisation; });
-}
-
 const char* claim_of(const Assumption& a) {
   return a.narrower_claim != nullptr ? a.narrower_claim : a.idealisation->claim;
-}
-
-std::vector<std::string> subjects_of(const AssumptionList& assumptions) {
-  std::vector<std::string> subjects;
-  for (const Assumption* const assumption : assumptions) subjects.push_back(assumption->subject);
-  return subjects;
-}
-
-std::string claim_text(const Localiser& i18n, const AssumptionList& assumptions,
-                       std::size_t max_names) {
-  const auto text_of = [&](const AssumptionList& same) {
-    const char* const of_several = same.front()->idealisation->claim_of_several;
-    const bool is_plural =
-        same.size() > 1 && of_several != nullptr && same.front()->narrower_claim == nullptr;
-    return i18n(is_plural ? of_several : claim_of(*same.front()),
-                i18n.join_names(subjects_of(same), max_names));
-  };
-  return join(grouped_by(assumptions, claim_of), i18n.in_context("claims")(", and "), text_of);
-}
-
-AssumptionList all_assumptions(const Assessment& estimates) {
-  AssumptionList all;
-  for (const Assumption& assumption : estimates.assumption_effects.assumptions)
-    all.push_back(&assumption);
-  return all;
 }
 
 AssumptionList assumptions_with_typical_values(const Assessment& estimates) {
@@ -126,6 +96,35 @@ std::vector<std::string> grown_figures_text(const Localiser& i18n, const RateRep
 }
 
 }  // namespace
+
+std::vector<AssumptionList> by_idealisation(const AssumptionList& assumptions) {
+  return grouped_by(assumptions, [](const Assumption& a) { return a.idealisation; });
+}
+
+std::vector<std::string> subjects_of(const AssumptionList& assumptions) {
+  std::vector<std::string> subjects;
+  for (const Assumption* const assumption : assumptions) subjects.push_back(assumption->subject);
+  return subjects;
+}
+
+std::string claim_text(const Localiser& i18n, const AssumptionList& assumptions,
+                       std::size_t max_names) {
+  const auto text_of = [&](const AssumptionList& same) {
+    const char* const of_several = same.front()->idealisation->claim_of_several;
+    const bool is_plural =
+        same.size() > 1 && of_several != nullptr && same.front()->narrower_claim == nullptr;
+    return i18n(is_plural ? of_several : claim_of(*same.front()),
+                i18n.join_names(subjects_of(same), max_names));
+  };
+  return join(grouped_by(assumptions, claim_of), i18n.in_context("claims")(", and "), text_of);
+}
+
+AssumptionList all_assumptions(const Assessment& estimates) {
+  AssumptionList all;
+  for (const Assumption& assumption : estimates.assumption_effects.assumptions)
+    all.push_back(&assumption);
+  return all;
+}
 
 std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions) {
   return claim_text(i18n, assumptions, 2);
@@ -257,60 +256,6 @@ std::vector<std::string> assumption_details(const Assessment& estimates) {
                                    format_count(estimates.assumption_effects.runs, "paired run"),
                                    figures.empty() ? "no figure grows by 10 %" : figures));
   return paragraphs;
-}
-
-Json assumptions_json(const AssumptionList& all, const AssumptionList& notable) {
-  const std::set<const Assumption*> is_notable(notable.begin(), notable.end());
-  Json list = Json::array();
-  for (const AssumptionList& same : by_idealisation(all)) {
-    AssumptionList changing;
-    std::ranges::copy_if(same, std::back_inserter(changing),
-                         [&](const Assumption* a) { return is_notable.contains(a); });
-    list.push_back({{"name", same.front()->idealisation->name},
-                    {"text", claim_text(Localiser(Language::english), same, 3)},
-                    {"entries", subjects_of(same)},
-                    {"measured", same.front()->has_typical_values()},
-                    {"matters_for", subjects_of(changing)}});
-  }
-  return list;
-}
-
-void add_assumptions_json(Json& json, const Assessment& estimates) {
-  const bool are_unchecked = estimates.assumption_effects.are_unchecked();
-  json["assumptions"] =
-      assumptions_json(all_assumptions(estimates),
-                       are_unchecked ? AssumptionList() : notable_assumptions(estimates));
-  if (are_unchecked) json["assumptions_not_checked"] = true;
-  for (const TypicalServiceFigures& s : estimates.assumption_effects.services) {
-    json["with_typical_values"][s.service] = {
-        {"downtime_per_year_s", s.downtime_s.typical},
-        {"failed_request_time_per_year_s", s.failed_request_time_s.typical},
-        {"lost_writes_per_year", s.lost_writes.typical}};
-  }
-}
-
-Json with_assumption_schemas(Json properties) {
-  const Json names = array_schema_of(kStringType);
-  const Json assumption = object_schema_of(
-      {{"name", with_description(kStringType, "Identifier of the ideal default")},
-       {"text", with_description(kStringType, "The assumption in words")},
-       {"entries", with_description(names, "Entries of the topology that omit the key")},
-       {"measured", with_description(kBooleanType, "Whether a typical value is known")},
-       {"matters_for",
-        with_description(names,
-                         "Entries for which the assumption changes a figure or a verdict")}});
-  const Json figures = object_schema_of(
-      {{"downtime_per_year_s", with_description(kNumberType, "Mean downtime per year")},
-       {"failed_request_time_per_year_s",
-        with_description(kNumberType, "Downtime per year that would fail as many requests")},
-       {"lost_writes_per_year", with_description(kNumberType, "Mean lost writes per year")}});
-  properties["assumptions"] =
-      with_description(array_schema_of(assumption), "Omitted keys whose default is ideal");
-  properties["assumptions_not_checked"] =
-      with_description(kBooleanType, "Present if the design was not simulated with typical values");
-  properties["with_typical_values"] = with_description(
-      map_schema_of(figures), "Figures of each service with typical values in place of ideal ones");
-  return properties;
 }
 
 }  // namespace nines::report

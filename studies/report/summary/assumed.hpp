@@ -1,7 +1,6 @@
 // Says what a result assumes, and what the typical values change, for every output.
 #pragma once
 
-#include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/simulation/assessment/assessment.hpp"
 
@@ -9,6 +8,14 @@ namespace nines::report {
 
 using AssumptionList = std::vector<const Assumption*>;
 
+AssumptionList all_assumptions(const Assessment& estimates);
+/// Groups the assumptions, in the order of first appearance.
+std::vector<AssumptionList> by_idealisation(const AssumptionList& assumptions);
+std::vector<std::string> subjects_of(const AssumptionList& assumptions);
+
+/// Like `claims_text`, but names up to `max_names` subjects in each claim.
+std::string claim_text(const Localiser& i18n, const AssumptionList& assumptions,
+                       std::size_t max_names);
 /// Joins the claims of `assumptions`: "db fails over in no time and the replicas of db never lag".
 std::string claims_text(const Localiser& i18n, const AssumptionList& assumptions);
 /// Adds to those claims that their effect is not known.
@@ -30,11 +37,5 @@ std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessmen
 
 /// Returns a paragraph for each idealisation in use, for `--details`.
 std::vector<std::string> assumption_details(const Assessment& estimates);
-
-Json assumptions_json(const AssumptionList& all, const AssumptionList& notable);
-/// Adds "assumptions" and either "with_typical_values" or "assumptions_not_checked".
-void add_assumptions_json(Json& json, const Assessment& estimates);
-/// Returns `properties` with the schemas of those keys.
-Json with_assumption_schemas(Json properties);
 
 }  // namespace nines::report

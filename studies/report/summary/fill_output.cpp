@@ -5,7 +5,6 @@
 
 #include "models/mechanisms/hosting/placement.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
-#include "studies/report/format/schema_builders.hpp"
 
 namespace nines::report {
 namespace {
@@ -53,19 +52,6 @@ std::string fill_text(const Localiser& i18n, const Fill& fill) {
   return text;
 }
 
-Json use_json(const Fill::Use& use) {
-  return {{"used", use.used},
-          {"capacity", use.capacity},
-          {"share", use.share()},
-          {"fullest_share", use.share_of_fullest_disk()}};
-}
-
-Json uses_json(const Fill::Uses& uses) {
-  Json json = {{"all_working", use_json(uses.all_working)}};
-  if (uses.after_worst_failure) json["after_worst_failure"] = use_json(*uses.after_worst_failure);
-  return json;
-}
-
 }  // namespace
 
 SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill) {
@@ -97,43 +83,6 @@ std::string fill_of_designs_text(const Comparison& comparison, const AnsiStyle& 
     }
   }
   return lines.empty() ? "" : style.bold("Full") + "\n" + summary_lines_text(lines, style) + "\n";
-}
-
-void add_fill_json(Json& json, const std::vector<Fill>& fill) {
-  if (!fill.empty()) json["fill"] = Json::array();
-  for (const Fill& f : fill) {
-    Json entry = {{"resource", key_of(f.resource)},
-                  {"of", f.subject},
-                  {"today", uses_json(f.today)},
-                  {"end_of_lifetime", uses_json(f.at_end)}};
-    if (!f.worst_failure.empty()) entry["worst_failure"] = f.worst_failure;
-    if (!f.no_rebuild_without.empty()) entry["no_rebuild_without"] = f.no_rebuild_without;
-    json["fill"].push_back(std::move(entry));
-  }
-}
-
-Json fill_schema() {
-  const Json use = object_schema_of(
-      {{"used", with_description(kNumberType, "CPUs or bytes, without copies and parity")},
-       {"capacity", with_description(kNumberType, "CPUs or usable bytes")},
-       {"share", with_description(kNumberOrNullType, "Used share; null without capacity")},
-       {"fullest_share",
-        with_description(kNumberOrNullType, "Of the fullest disk of a pool; otherwise `share`")}});
-  const Json uses =
-      object_schema_of({{"all_working", with_description(use, "With nothing failed")}},
-                       {{"after_worst_failure", with_description(use, "Without `worst_failure`")}});
-  return with_description(
-      array_schema_of(object_schema_of(
-          {{"resource",
-            with_description({{"enum", {"cpu", "memory", "storage"}}}, "What fills up")},
-           {"of", with_description(kStringType, "The hosts or the storage")},
-           {"today", with_description(uses, "At the start")},
-           {"end_of_lifetime", with_description(uses, "After the growth of `costs.lifetime`")}},
-          {{"worst_failure",
-            with_description(kStringType, "Host or domain whose loss leaves the least room")},
-           {"no_rebuild_without",
-            with_description(kStringType, "Host or domain without which a pool cannot rebuild")}})),
-      "How full the hosts and the storage are");
 }
 
 }  // namespace nines::report

@@ -1,9 +1,8 @@
-// How full the hosts and the storage are, as text and as JSON.
+// How full the hosts and the storage are, as text.
 #pragma once
 
 #include <vector>
 
-#include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "topologies/features/replication/fill.hpp"
@@ -15,9 +14,5 @@ SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill);
 
 /// Returns those lines for each design; empty if none has a size.
 std::string fill_of_designs_text(const Comparison& comparison, const AnsiStyle& style);
-
-/// Adds the key "fill", unless `fill` is empty.
-void add_fill_json(Json& json, const std::vector<Fill>& fill);
-Json fill_schema();
 
 }  // namespace nines::report

@@ -1,7 +1,6 @@
 #include "studies/report/summary/rule_output.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
@@ -29,22 +28,6 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
     lines.push_back({i18n("Rules"), i18n("met: {}", join(kept, "; ")), Tone::good});
   for (SummaryLine& line : lines) line.is_also_in_details = true;
   return lines;
-}
-
-void add_rules_json(Json& json, const std::vector<RuleVerdict>& verdicts) {
-  for (const RuleVerdict& verdict : verdicts) {
-    Json& rule = json["rules"][key_of(verdict.rule)] = {{"finding", verdict.finding.english()}};
-    add_verdict_json(rule, verdict.reason());
-  }
-}
-
-Json rules_schema() {
-  return with_description(
-      map_schema_of(object_schema_of(
-          {{"finding", with_description(kStringType, "The worst case in words, which may change")}},
-          with_verdict_schema(Json::object()))),
-      "By key in `objectives`: the verdicts that need no statistics. `demand` is listed only if "
-      "the guests or data do not fit until the end of `costs.lifetime`");
 }
 
 }  // namespace nines::report

@@ -1,7 +1,6 @@
-// Shows the verdicts on a buyer's rules: as lines of a summary, and as JSON.
+// Shows the verdicts on a buyer's rules as lines of a summary.
 #pragma once
 
-#include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/simulation/assessment/rules.hpp"
 
@@ -11,9 +10,5 @@ namespace nines::report {
 std::string broken_rule_text(const Localiser& i18n, const RuleVerdict& verdict);
 /// Returns a line for each rule that is broken, and one for all that are kept.
 SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& verdicts);
-
-/// Adds the key "rules", if there are any.
-void add_rules_json(Json& json, const std::vector<RuleVerdict>& verdicts);
-Json rules_schema();
 
 }  // namespace nines::report

@@ -6,7 +6,6 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/objective_label.hpp"
-#include "studies/report/format/schema_builders.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/report/summary/rule_output.hpp"
@@ -194,40 +193,6 @@ SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment) {
     }
   }
   return lines;
-}
-
-void add_verdict_json(Json& json, VerdictReason reason) {
-  json["verdict"] = key_of(verdict_for(reason));
-  if (reason != VerdictReason::none) json["reason"] = key_of(reason);
-}
-
-Json with_verdict_schema(Json properties) {
-  properties["verdict"] = with_description(
-      {{"enum", std::vector<std::string>(kVerdictKeys.begin(), kVerdictKeys.end())}},
-      "`--check` passes only if this is `met`");
-  properties["reason"] = with_description(
-      {{"enum",
-        std::vector<std::string>(kVerdictReasonKeys.begin() + 1, kVerdictReasonKeys.end())}},
-      "Why it is not met");
-  return properties;
-}
-
-void add_verdicts_json(Json& json, const Assessment& assessment) {
-  for (const NamedVerdict& named : verdicts_of(assessment)) {
-    json["verdicts"][named.key] = key_of(named.verdict());
-    if (named.reason != VerdictReason::none) json["reasons"][named.key] = key_of(named.reason);
-  }
-  if (json.contains("verdicts")) json["verdict"] = key_of(verdict_of(assessment));
-}
-
-Json with_verdicts_schema(Json properties) {
-  const Json one = with_verdict_schema(Json::object());
-  properties["verdict"] = with_description(one.at("verdict"), "The worst of `verdicts`");
-  properties["verdicts"] =
-      with_description(map_schema_of(one.at("verdict")), "By objective and rule");
-  properties["reasons"] =
-      with_description(map_schema_of(one.at("reason")), "For those that are not met");
-  return properties;
 }
 
 }  // namespace nines::report

@@ -1,7 +1,6 @@
-// Puts the verdicts on objectives and rules into words and into JSON, for every command.
+// Puts the verdicts on objectives and rules into words, for every command.
 #pragma once
 
-#include "engine/base/json.hpp"
 #include "studies/report/summary/summary.hpp"
 
 namespace nines::report {
@@ -21,12 +20,5 @@ std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& ob
 SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment);
 /// Returns the line that says what to write to accept those, or none.
 SummaryLines acceptance_lines(const Localiser& i18n, const Assessment& assessment);
-
-/// Adds "verdict" and, unless that is met, "reason".
-void add_verdict_json(Json& json, VerdictReason reason);
-Json with_verdict_schema(Json properties);
-/// Adds "verdict" on all objectives and rules, and "verdicts" and "reasons" by key.
-void add_verdicts_json(Json& json, const Assessment& assessment);
-Json with_verdicts_schema(Json properties);
 
 }  // namespace nines::report

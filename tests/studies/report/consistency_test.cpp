@@ -9,6 +9,7 @@
 
 #include "models/measures/failed_share.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"

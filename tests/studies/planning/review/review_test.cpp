@@ -15,6 +15,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/planning/review/review.hpp"
+#include "studies/report/json/review_json.hpp"
 #include "studies/report/review/review_output.hpp"
 #include "studies/report/review/review_text.hpp"
 

@@ -10,6 +10,7 @@
 #include "engine/base/hash.hpp"
 #include "engine/run/fluids.hpp"
 #include "studies/nines.hpp"
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/period.hpp"

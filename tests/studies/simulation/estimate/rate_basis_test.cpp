@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/named_estimates.hpp"

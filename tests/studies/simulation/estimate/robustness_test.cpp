@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "models/measures/open_outages.hpp"
+#include "studies/report/json/run_json.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/estimate/undersampled.hpp"

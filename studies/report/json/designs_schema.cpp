@@ -1,6 +1,8 @@
 // JSON Schemas of the `--json` output of `nines compare`, `plan`, `study export` and `trace`.
 
 #include "studies/report/format/schema_builders.hpp"
+#include "studies/report/json/parts_json.hpp"
+#include "studies/report/json/study_json.hpp"
 #include "studies/report/study/config_comparison.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/report/summary/assumed.hpp"

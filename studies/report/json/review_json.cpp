@@ -4,8 +4,9 @@
 
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/schema_builders.hpp"
+#include "studies/report/json/parts_json.hpp"
+#include "studies/report/json/review_json.hpp"
 #include "studies/report/review/import_summary.hpp"
-#include "studies/report/review/review_output.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 

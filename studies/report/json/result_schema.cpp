@@ -3,6 +3,10 @@
 #include <set>
 
 #include "studies/report/format/schema_builders.hpp"
+#include "studies/report/json/parts_json.hpp"
+#include "studies/report/json/run_json.hpp"
+#include "studies/report/json/solve_json.hpp"
+#include "studies/report/json/spof_json.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"

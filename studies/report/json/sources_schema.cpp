@@ -1,5 +1,7 @@
 // The JSON Schema of `nines sources --json`.
 #include "studies/report/format/schema_builders.hpp"
+#include "studies/report/json/parts_json.hpp"
+#include "studies/report/json/sources_json.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/run/report.hpp"
 
