@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <utility>
@@ -100,15 +99,9 @@ double add_headline_sentence(PaintedPage& page, const report::ServiceHeadline& h
   return y + 12;
 }
 
-/// Returns the caveats that must accompany the key figures.
 report::SummaryLines caveats_of(const DisplayedSimulationResult& snapshot) {
-  report::SummaryLines caveats;
-
-  if (const report::RunSummaryText* const summary = snapshot.summary()) {
-    std::ranges::copy_if(summary->lines, std::back_inserter(caveats),
-                         &report::SummaryLine::is_downtime_caveat);
-  }
-  return caveats;
+  return snapshot.summary() == nullptr ? report::SummaryLines{}
+                                       : snapshot.summary()->downtime_caveats;
 }
 
 /// Adds a caveat with a warning icon, followed by `buttons`. Returns the bottom y.

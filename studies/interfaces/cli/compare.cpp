@@ -13,8 +13,9 @@
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/study_json.hpp"
-#include "studies/report/study/pull_request.hpp"
-#include "studies/report/study/study_output.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/study/comparison_page.hpp"
+#include "studies/report/study/regression_check.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "topologies/language/quantity.hpp"
@@ -33,7 +34,6 @@ struct CompareOptions {
   std::string seed = "1";
   std::string confidence = "95%";
   unsigned threads = 0;
-  bool print_markdown = false;
   bool is_strict = false;
   std::string regression_tolerance;  ///< value of `--check`; empty if not given
   std::vector<std::string> accepted_findings;
@@ -111,48 +111,31 @@ Comparison simulate_designs(const CompareOptions& options, std::vector<DesignToC
   return comparison;
 }
 
-bool wants_csv(const CompareOptions& options) {
-  return options.output.csv || options.output.dataframe_csv;
-}
-
-std::string format_comparison(const CompareOptions& options, const LoadedDesigns& inputs,
-                              const Comparison& comparison, const Campaign& campaign) {
-  const std::vector<report::SkippedInvalidDesign>& invalid = inputs.invalid_designs;
-  if (options.print_markdown) {
-    return report::comparison_markdown(comparison, invalid, inputs.origins, campaign,
-                                       parse_regression_tolerance(options));
-  }
-  if (options.output.json)
-    return report::comparison_json(comparison, invalid, inputs.origins, campaign, stop_reason());
-  if (wants_csv(options)) {
-    report::print_stderr(
-        "{}", report::config_comparison_text(comparison, inputs.origins, report::AnsiStyle(false)));
-    return report::comparison_csv(comparison, options.output.dataframe_csv);
-  }
-  const report::AnsiStyle style(options.output);
-  return report::config_comparison_text(comparison, inputs.origins, style) +
-         report::comparison_text(comparison, invalid, campaign, style);
-}
-
-/// Prints the result for imported designs that need no simulation.
-void print_without_simulating(const CompareOptions& options, const LoadedDesigns& inputs,
-                              const Campaign& campaign) {
-  constexpr const char* kFirstPlan =
-      "Nothing to compare: before this plan there is nothing to simulate. `nines run` and `nines "
-      "review` judge the plan on its own.\n";
-  const std::string text =
-      inputs.is_first_plan ? kFirstPlan : report::same_topology_text(inputs.origins);
-  if (options.print_markdown) {
-    report::print_stdout(inputs.is_first_plan ? "**nines**: " + text
-                                              : report::same_topology_markdown(inputs.origins));
-  } else if (report::wants_text_output(options.output)) {
-    report::print_stdout(text);
+/// `comparison` has no designs if none needed a simulation.
+void print_comparison(const CompareOptions& options, const LoadedDesigns& inputs,
+                      const Comparison& comparison, const Campaign& campaign) {
+  const report::OutputOptions& output = options.output;
+  const report::Localiser i18n(output.language);
+  report::Page page(output.language);
+  if (inputs.is_first_plan) {
+    page.add(report::Text(
+        i18n("Nothing to compare: before this plan there is nothing to simulate. `nines run` and "
+             "`nines review` judge the plan on its own.")));
   } else {
-    report::print_stderr("{}", text);
-    report::print_stdout(options.output.json
-                             ? report::unsimulated_comparison_json(inputs.origins, campaign)
-                             : report::comparison_csv({}, options.output.dataframe_csv));
+    page = report::comparison_page({comparison, inputs.invalid_designs, inputs.origins, campaign,
+                                    parse_regression_tolerance(options), output.markdown},
+                                   output.language);
   }
+  if (report::wants_text_output(output))
+    return report::print_stdout(report::page_for_stdout(page, output));
+  // CSV has no place for what an import assumes, or for the reason that it has no rows.
+  if (comparison.designs.empty() || (inputs.has_import && !output.json))
+    report::print_stderr("{}", report::page_text(page, report::AnsiStyle(false)));
+  report::print_stdout(!output.json ? report::comparison_csv(comparison, output.dataframe_csv)
+                       : comparison.designs.empty()
+                           ? report::unsimulated_comparison_json(inputs.origins, campaign)
+                           : report::comparison_json(comparison, inputs.invalid_designs,
+                                                     inputs.origins, campaign, stop_reason()));
 }
 
 int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesigns& inputs) {
@@ -164,7 +147,7 @@ int report_too_few_valid_designs(const CompareOptions& options, const LoadedDesi
     const std::string name = report::markdown_code_span(design.name);
     report::print_stderr("Nothing to compare: {} cannot be simulated.\n", name);
     // A pull request must not get an empty comment, or keep that of an earlier commit.
-    if (!options.print_markdown) continue;
+    if (!options.output.markdown) continue;
     report::print_stdout(
         fmt::format("**nines: nothing was checked**, because {} cannot be simulated: {}\n\n", name,
                     report::escape_markdown(design.reason)));
@@ -269,7 +252,7 @@ int execute_compare(const CompareOptions& options, Workers workers) {
   std::vector<std::string> unused_names = settle_findings(options, inputs);
   if (inputs.invalid_designs.empty() && report::have_same_topology(inputs.origins)) {
     warn_of_unused_names(unused_names);
-    print_without_simulating(options, inputs, campaign);
+    print_comparison(options, inputs, {}, campaign);
     return tolerance
                ? check_comparison(report::judge_comparison({}, {}, inputs.origins, *tolerance),
                                   inputs, options)
@@ -286,7 +269,7 @@ int execute_compare(const CompareOptions& options, Workers workers) {
         "Nothing to compare: stopped before every topology had completed a run.\n");
     return interrupted_exit_code();
   }
-  report::print_stdout(format_comparison(options, inputs, comparison, campaign));
+  print_comparison(options, inputs, comparison, campaign);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   const report::CheckOutcome outcome = report::judge_comparison(
       comparison, inputs.invalid_designs, inputs.origins, tolerance.value_or(kNever));
@@ -333,10 +316,8 @@ void add_compare_command(Command& program) {
                      "Confidence level of the intervals. Default: 95%");
   add_output_options(command, options->output, "the differences");
   add_dataframe_csv_flag(command, options->output);
-  command.add_flag("--markdown", options->print_markdown, "Print a summary for a pull request")
-      .excludes("--json")
-      .excludes("--csv")
-      .excludes("--table");
+  add_markdown_flag(command, options->output);
+  add_language_option(command, options->output);
   command.add_flag("--check", options->regression_tolerance,
                    "Exit with 1 if a topology is significantly worse than the first by more than "
                    "this margin, as in --check 25%. Default: 10%. Without --runs, simulates until "

@@ -18,6 +18,7 @@
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/parts_json.hpp"
 #include "studies/report/json/run_json.hpp"
+#include "studies/report/page/renderers.hpp"
 #include "studies/report/run/backtest_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/run/run_report.hpp"
@@ -51,7 +52,6 @@ struct RunOptions {
   std::string required_share;  ///< value of `--check`; empty if not given
   bool is_strict = false;
   bool show_details = false;
-  std::string language = "en";
   bool compare_with_exact = false;
   std::vector<std::string> point_availability_times;
   std::string run_ending_event;
@@ -83,22 +83,40 @@ bool should_print_short_summary(const RunOptions& options) {
          options.run_ending_event.empty();
 }
 
-report::SummaryOptions summary_options(const RunOptions& options, const LoadedInput& input) {
+/// Returns the exact solution for the period of the runs, if it is quick to compute.
+std::optional<ExactSolution> solve_for_summary(const RunOptions& options, const LoadedInput& input,
+                                               const report::RunReportData& report) {
+  const Campaign& campaign = report.campaign;
+  if (!options.chaos_experiment_name.empty() || campaign.measure_options.until_first_outage ||
+      report.outcome.summary.runs == 0 || report.outcome.stop_reason == StopReason::interrupt)
+    return std::nullopt;
+  const LazilyCompiledTopology& topology = *input.loaded.topology;
+  return solve_if_quick(topology, topology.system(campaign.distribution_form),
+                        campaign.steady_state ? std::nullopt : std::optional(campaign.horizon_s));
+}
+
+report::RunSummaryText summarise(const RunOptions& options, const LoadedInput& input,
+                                 const report::RunReportData& report,
+                                 const std::optional<Backtest>& backtest, report::Medium medium) {
   std::vector<std::string> changes;
   for (const std::string& text : options.input.what_if.assignments)
     changes.push_back("--set " + text);
   for (const std::string& name : options.input.what_if.removals)
     changes.push_back("--without " + name);
   if (options.random_failures_only) changes.emplace_back("--failures-only");
+  const bool is_brief = medium == report::Medium::terminal && should_print_short_summary(options);
   report::SummaryOptions summary{
-      options.language == "ko" ? report::Language::korean : report::Language::english,
-      options.input.files.front(), join(changes, " ")};
-  summary.source = &input.loaded.source;
-  if (input.imported) {
-    summary.import_summary = input.imported->summary;
-    summary.import_arguments = input_arguments_text(options.input);
-  }
-  return summary;
+      .language = options.output.language,
+      .input_arguments = input_arguments_text(options.input),
+      .what_if_flags_text = join(changes, " "),
+      .medium = medium,
+      .length = is_brief ? report::SummaryLength::brief : report::SummaryLength::full,
+      .source = &input.loaded.source};
+  if (input.imported) summary.import_summary = input.imported->summary;
+  if (backtest) summary.history = {report::backtest_line(*backtest, summary.language)};
+  const std::optional<ExactSolution> exact = solve_for_summary(options, input, report);
+  if (exact) summary.quick_solution = &*exact;
+  return report::make_summary(report, summary);
 }
 
 void set_horizon(const RunOptions& options, const Topology& topology, Campaign& campaign) {
@@ -241,34 +259,20 @@ std::optional<Backtest> check_against_history(const RunOptions& options, const T
                       [&](const Campaign& runs, const Progress& done) { status.show(runs, done); });
 }
 
-report::RunSummaryText summary_with_history(const report::RunReportData& report,
-                                            const report::SummaryOptions& options,
-                                            const std::optional<Backtest>& backtest) {
-  report::RunSummaryText summary = report::make_summary(report, options);
-  if (!backtest) return summary;
-  const auto last_section = std::ranges::find(summary.lines.rbegin(), summary.lines.rend(), true,
-                                              &report::SummaryLine::starts_section);
-  summary.lines.insert(
-      last_section == summary.lines.rend() ? summary.lines.begin() : last_section.base() - 1,
-      report::backtest_line(*backtest, options.language));
-  return summary;
-}
-
 std::string html_report(const RunOptions& options, const LoadedInput& input,
                         const report::RunReportData& report, const CampaignResult& result,
                         const std::optional<Backtest>& backtest) {
   const LoadResult& loaded = input.loaded;
-  report::SummaryOptions summary = summary_options(options, input);
-  summary.medium = report::Medium::window;  // the reader of a report has no command line at hand
   return report::run_report_html(
       {.topology = loaded.topology,
        .topology_text = input.what_if.empty()
                             ? loaded.source.text()
                             : to_expanded_yaml_text(*loaded.topology, loaded.data_files),
        .report = report,
-       .summary = summary_with_history(report, summary, backtest),
+       // The reader of a report has no command line at hand.
+       .summary = summarise(options, input, report, backtest, report::Medium::window),
        .convergence = result.convergence,
-       .language = summary.language,
+       .language = options.output.language,
        .has_charts = !options.omit_charts,
        .command = options.command_line});
 }
@@ -373,35 +377,6 @@ std::string format_result(const RunOptions& options, const report::RunReportData
   return report::report_csv(report, output.dataframe_csv);
 }
 
-/// The summary suggests `solve` only if that command can read the same model from a file.
-std::string short_summary_text(const RunOptions& options, const LoadedInput& input,
-                               const report::RunReportData& report,
-                               const std::optional<Backtest>& backtest) {
-  report::SummaryOptions summary = summary_options(options, input);
-  std::optional<ExactSolution> exact;
-  if (!input.imported && summary.topology_path != "-" && summary.what_if_flags_text.empty() &&
-      options.chaos_experiment_name.empty() && report.outcome.summary.runs > 0 &&
-      report.outcome.stop_reason != StopReason::interrupt) {
-    const LazilyCompiledTopology& topology = *input.loaded.topology;
-    const bool is_mission =
-        std::ranges::all_of(report.estimates.services, &ServiceEstimates::is_never_repaired);
-    exact = solve_if_quick(topology, topology.system(report.campaign.distribution_form),
-                           is_mission ? std::optional(report.campaign.horizon_s) : std::nullopt);
-  }
-  if (exact) summary.quick_solution = &*exact;
-  return report::summary_text(summary_with_history(report, summary, backtest),
-                              report::AnsiStyle(options.output));
-}
-
-std::string details_of_summary(const RunOptions& options, const LoadedInput& input,
-                               const report::RunReportData& report) {
-  if (options.output.json || !report::wants_text_output(options.output) ||
-      report.campaign.measure_options.until_first_outage)
-    return {};
-  return report::summary_details_text(report::make_summary(report, summary_options(options, input)),
-                                      report::AnsiStyle(options.output));
-}
-
 int check_run(const Assessment& assessment, const RunOptions& options) {
   const int exit_code = check_verdicts(assessment);
   if (exit_code != kSuccess || !may_lack_rare_causes(assessment)) return exit_code;
@@ -454,13 +429,13 @@ int execute_run(const RunOptions& options) {
   report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;
-  if (should_print_short_summary(options)) {
-    report::print_stdout(short_summary_text(options, input, report, backtest));
-  } else {
-    print_result(format_result(options, report, elapsed_s, backtest) +
-                     details_of_summary(options, input, report),
-                 input, options.output);
+  if (report::wants_text_output(options.output) && !campaign.measure_options.until_first_outage) {
+    report::print_stdout(report::page_for_stdout(
+        summarise(options, input, report, backtest, report::Medium::terminal).page,
+        options.output));
   }
+  if (!should_print_short_summary(options))
+    print_result(format_result(options, report, elapsed_s, backtest), input, options.output);
   if (!options.report_path.empty() && outcome.summary.runs > 0) {
     files.report.write(html_report(options, input, report, result, backtest));
     if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
@@ -491,9 +466,7 @@ void add_run_output_options(Command& command, RunOptions& options) {
       .requires_option("--report");
   command.add_flag("--details", options.show_details,
                    "Print detailed results instead of the summary");
-  command
-      .add_option("--language", options.language, "Language of the summary and report. Default: en")
-      .one_of({"en", "ko"});
+  add_language_option(command, options.output);
   add_output_options(command, options.output);
   add_dataframe_csv_flag(command, options.output);
 }

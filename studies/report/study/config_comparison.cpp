@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -12,8 +10,6 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/report/format/markdown.hpp"
-#include "studies/report/review/import_summary.hpp"
-#include "studies/report/summary/summary.hpp"
 #include "topologies/importing/kubernetes/kubernetes.hpp"
 
 namespace nines::report {
@@ -22,76 +18,40 @@ namespace {
 constexpr std::size_t kMaxListedChanges = 20;
 constexpr std::size_t kMaxChangesOnOneLine = 4;
 
-std::string describe_config_change(const ConfigChange& change) {
-  if (change.kind != ConfigChange::Kind::changed) {
-    std::string kind = change_kind_key(change);
-    std::ranges::replace(kind, '_', ' ');
-    return fmt::format("{}: {}", change.object, kind);
-  }
-  const auto value = [](const std::string& text) { return text.empty() ? "not set" : text; };
-  return fmt::format("{}: {} {} → {}", change.object, markdown_code_span(change.key),
-                     value(change.before), value(change.after));
+std::string describe_config_change(const Localiser& i18n, const ConfigChange& change) {
+  // By `ConfigChange::Kind`.
+  constexpr std::array kPatterns{"{}: {} {} → {}", "{}: no longer simulated", "{}: removed",
+                                 "{}: newly simulated", "{}: added"};
+  const auto value = [&](const std::string& text) { return text.empty() ? i18n("not set") : text; };
+  return i18n(kPatterns.at(std::to_underlying(change.kind)), change.object,
+              markdown_code_span(change.key), value(change.before), value(change.after));
 }
 
-std::vector<std::string> describe_config_changes(const ConfigDifference& difference,
+std::vector<std::string> describe_config_changes(const Localiser& i18n,
+                                                 const ConfigDifference& difference,
                                                  bool is_simulated) {
   std::vector<std::string> items;
   if (is_simulated && !difference.options_text.empty())
     items.push_back(markdown_code_span(difference.options_text));
   for (const ConfigChange& change : difference.changes) {
-    if (change.is_simulated == is_simulated) items.push_back(describe_config_change(change));
+    if (change.is_simulated == is_simulated) items.push_back(describe_config_change(i18n, change));
   }
   return items;
 }
 
-std::vector<std::string> shortened_list(std::vector<std::string> items, std::size_t max_count) {
+std::vector<std::string> shortened_list(const Localiser& i18n, std::vector<std::string> items,
+                                        std::size_t max_count) {
   if (items.size() <= max_count + 1) return items;
   const std::size_t more = items.size() - max_count;
   items.resize(max_count);
-  items.push_back(fmt::format("and {} more", more));
+  items.push_back(i18n("and {} more", more));
   return items;
-}
-
-struct LabelledChanges {
-  const char* label;
-  std::vector<std::string> items;
-};
-
-/// Returns the lists that are not empty.
-std::vector<LabelledChanges> labelled_changes(const ConfigDifference& difference) {
-  std::vector<std::string> causes = describe_config_changes(difference, true);
-  if (causes.empty() && !difference.has_same_topology)
-    causes.emplace_back("a difference between the topologies; `nines import` writes each of them");
-  std::vector<LabelledChanges> lists{
-      {difference.has_same_topology ? "No effect" : "Because of", std::move(causes)},
-      {"Not simulated", describe_config_changes(difference, false)},
-      {"Newly not read", difference.newly_not_read}};
-  std::erase_if(lists, [](const LabelledChanges& list) { return list.items.empty(); });
-  for (LabelledChanges& list : lists) list.items = shortened_list(list.items, kMaxListedChanges);
-  return lists;
-}
-
-std::vector<std::string> dropped_sentences(const ConfigDifference& difference) {
-  std::vector<std::string> sentences;
-  for (const CheckFinding& finding : difference.dropped) sentences.push_back(finding.text);
-  return sentences;
 }
 
 /// Returns "cart" for "Deployment `cart`".
 std::string name_of_object(const std::string& object) {
   const std::size_t begin = object.find('`') + 1;
   return object.substr(begin, object.find('`', begin) - begin);
-}
-
-SummaryLines config_difference_lines(const ConfigDifference& difference) {
-  SummaryLines lines;
-  for (const auto& [label, items] : labelled_changes(difference)) {
-    for (const std::string& item : items) lines.push_back({fmt::format("{}:", label), item});
-  }
-  for (const std::string& sentence :
-       shortened_list(dropped_sentences(difference), kMaxListedChanges))
-    lines.push_back({"Warning:", sentence, Tone::warning});
-  return lines;
 }
 
 /// Returns the groups that requests pass through. The Terraform importer gives the software of a
@@ -156,16 +116,6 @@ std::vector<CheckFinding> describe_unreached_objects(const std::vector<ConfigCha
   return is_switch ? std::vector<CheckFinding>() : sentences;
 }
 
-std::string same_topology_sentence(const DesignOrigin& baseline, const DesignOrigin& design) {
-  const ImportSummary summary = design.summary.value_or(ImportSummary{});
-  std::vector<std::string> not_read;
-  for (const Message& item : summary.not_read) not_read.push_back(item.english());
-  return fmt::format(
-      "No change to simulate: {} and {} give the same topology.{}",
-      markdown_code_span(baseline.name), markdown_code_span(design.name),
-      not_read.empty() ? "" : " Not read: " + join(shortened_list(not_read, 2), "; "));
-}
-
 }  // namespace
 
 ConfigDifference compare_configurations(const ImportResult& baseline,
@@ -220,32 +170,23 @@ bool have_same_topology(const DesignOrigins& origins) {
   });
 }
 
-std::string same_topology_text(const DesignOrigins& origins) {
-  std::string out;
-  for (const DesignOrigin& origin : origins) {
-    if (!origin.difference) continue;
-    out += same_topology_sentence(origins.front(), origin) + "\n";
-    out += summary_lines_text(config_difference_lines(*origin.difference), AnsiStyle(false));
-  }
-  return out;
+std::string same_topology_sentence(const Localiser& i18n, const DesignOrigin& baseline,
+                                   const DesignOrigin& design) {
+  const ImportSummary summary = design.summary.value_or(ImportSummary{});
+  std::vector<std::string> not_read;
+  for (const Message& item : summary.not_read) not_read.push_back(i18n(item));
+  const std::string sentence =
+      i18n("No change to simulate: {} and {} give the same topology.",
+           markdown_code_span(baseline.name), markdown_code_span(design.name));
+  if (not_read.empty()) return sentence;
+  return sentence + " " + i18n("Not read") + ": " + join(shortened_list(i18n, not_read, 2), "; ");
 }
 
-std::string same_topology_markdown(const DesignOrigins& origins) {
-  std::string out;
-  for (const DesignOrigin& origin : origins) {
-    if (!origin.difference) continue;
-    out += fmt::format("**nines**: {}\n\n{}",
-                       escape_markdown(same_topology_sentence(origins.front(), origin)),
-                       config_difference_markdown(*origin.difference));
-  }
-  for (const auto& [harm, label] : {std::pair(CheckFinding::Harm::destroys_data, "Destroys data"),
-                                    {CheckFinding::Harm::possible, "Needs a decision"}}) {
-    for (const std::string& text :
-         shortened_list(finding_sentences(origins, harm), kMaxListedChanges))
-      out += fmt::format("**{}**: {}\n\n", label, escape_markdown(text));
-  }
-  out.pop_back();  // the last blank line
-  return out;
+bool was_stopped_early(const Comparison& comparison) {
+  return std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
+    return design.outcome.stop_reason == StopReason::interrupt ||
+           design.outcome.stop_reason == StopReason::time_limit;
+  });
 }
 
 std::string with_way_to_accept(const CheckFinding& finding) {
@@ -267,68 +208,29 @@ std::vector<std::string> finding_sentences(const DesignOrigins& origins, CheckFi
 }
 
 std::string because_of_sentence(const ConfigDifference& difference) {
-  const std::vector<std::string> causes = describe_config_changes(difference, true);
-  return causes.empty() ? ""
-                        : "Because of: " + join(shortened_list(causes, kMaxChangesOnOneLine), "; ");
+  const Localiser english(Language::english);
+  const std::vector<std::string> causes = shortened_list(
+      english, describe_config_changes(english, difference, true), kMaxChangesOnOneLine);
+  return causes.empty() ? "" : "Because of: " + join(causes, "; ");
 }
 
-std::string config_difference_markdown(const ConfigDifference& difference) {
-  std::string out;
-  std::vector<LabelledChanges> lists = labelled_changes(difference);
-  if (!difference.new_warnings.empty())
-    lists.push_back({"New warnings", shortened_list(difference.new_warnings, kMaxListedChanges)});
-  for (const auto& [label, items] : lists) {
-    out += fmt::format("{}:{}{}\n\n", label, items.size() == 1 ? " " : "\n- ",
-                       join(items, "\n- ", escape_markdown));
-  }
-  return out;
-}
-
-std::optional<FailedRequestsHeadline> failed_requests_headline(const ComparedDesign& baseline,
-                                                               const ComparedDesign& design) {
-  const DesignDifference* largest = nullptr;
-  // A service that gets worse comes first, so that a gain elsewhere cannot hide it.
-  const auto rank = [](const DesignDifference& d) {
-    return std::tuple(d.difference.low > 0, d.is_significant(), std::fabs(d.difference.value));
+LabelledLines config_difference_lines(const Localiser& i18n, const ConfigDifference& difference) {
+  LabelledLines lines;
+  const auto add = [&](const std::string& label, const std::vector<std::string>& items, Tone tone) {
+    for (const std::string& item : shortened_list(i18n, items, kMaxListedChanges))
+      lines.push_back({label, {item, tone}});
   };
-  for (const DesignDifference& d : design.differences) {
-    if (d.measure == ComparedMeasure::failed_requests_per_year && d.is_of_whole_service() &&
-        (largest == nullptr || rank(d) > rank(*largest)))
-      largest = &d;
-  }
-  if (largest == nullptr) return std::nullopt;
-  const auto failed_s = [&](const ComparedDesign& side) {
-    return failed_request_time_per_year_s(*std::ranges::find(side.estimates.services,
-                                                             largest->service,
-                                                             &ServiceEstimates::name))
-        .value;
-  };
-  const auto nines = [&](const ComparedDesign& side) {
-    return format_nines(-std::log10(failed_s(side) / kYear_s));
-  };
-  return FailedRequestsHeadline{
-      fmt::format("Failed requests of {}: equal to {} → {} of downtime a year",
-                  markdown_code_span(largest->service), format_duration(failed_s(baseline)),
-                  format_duration(failed_s(design))),
-      fmt::format(" ({} → {} nines){}", nines(baseline), nines(design),
-                  largest->is_significant() ? "" : "; no significant difference")};
-}
-
-std::string config_comparison_text(const Comparison& comparison, const DesignOrigins& origins,
-                                   const AnsiStyle& style) {
-  const ImportSummary* const summary = latest_import_summary(origins);
-  if (summary == nullptr) return {};
-  std::string out = import_summary_text(*summary, style) + "\n";
-  for (std::size_t i = 1; i < origins.size(); ++i) {
-    const std::optional<ConfigDifference>& difference = origins[i].difference;
-    if (!difference) continue;
-    if (origins.size() > 2) out += style.bold(origins[i].name) + "\n";
-    const auto headline = failed_requests_headline(comparison.designs[0], comparison.designs[i]);
-    if (headline)
-      out += wrap_text(style.bold(headline->change) + headline->remarks, 100, "  ") + "\n";
-    out += summary_lines_text(config_difference_lines(*difference), style) + "\n";
-  }
-  return out;
+  std::vector<std::string> causes = describe_config_changes(i18n, difference, true);
+  if (causes.empty() && !difference.has_same_topology)
+    causes = {i18n("a difference between the topologies; `nines import` writes each of them")};
+  add(difference.has_same_topology ? i18n("No effect") : i18n("Because of"), causes, Tone::plain);
+  add(i18n("Not simulated"), describe_config_changes(i18n, difference, false), Tone::plain);
+  add(i18n("Newly not read"), difference.newly_not_read, Tone::plain);
+  add(i18n("New warnings"), difference.new_warnings, Tone::warning);
+  std::vector<std::string> dropped;
+  for (const CheckFinding& finding : difference.dropped) dropped.push_back(finding.text);
+  add(i18n("Warning"), dropped, Tone::warning);
+  return lines;
 }
 
 }  // namespace nines::report

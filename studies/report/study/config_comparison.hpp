@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/report/format/text.hpp"
+#include "studies/report/page/page.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/importing/config_changes.hpp"
@@ -53,14 +53,22 @@ struct DesignOrigin {
 /// Parallel to `Comparison::designs`.
 using DesignOrigins = std::vector<DesignOrigin>;
 
+/// A design that was left out of a comparison because it is invalid.
+struct SkippedInvalidDesign {
+  std::size_t index = 0;  ///< position among all designs, valid or not
+  std::string name;
+  std::string reason;
+};
+/// True if an interrupt or the time limit left a design with fewer runs than it needs.
+bool was_stopped_early(const Comparison& comparison);
+
 /// Returns the summary of the last imported design, or null if all designs are topologies.
 const ImportSummary* latest_import_summary(const DesignOrigins& origins);
 
 /// True if all designs are imported and have the same topology, so that nothing need be simulated.
 bool have_same_topology(const DesignOrigins& origins);
-/// Returns the result for such designs: one line, and more only for what was not simulated.
-std::string same_topology_text(const DesignOrigins& origins);
-std::string same_topology_markdown(const DesignOrigins& origins);
+std::string same_topology_sentence(const Localiser& i18n, const DesignOrigin& baseline,
+                                   const DesignOrigin& design);
 
 std::string with_way_to_accept(const CheckFinding& finding);
 /// Returns a sentence for each finding of this harm, with the way to accept it.
@@ -68,20 +76,7 @@ std::vector<std::string> finding_sentences(const DesignOrigins& origins, CheckFi
 
 /// Returns "Because of: …" on one line, or "" if no simulated setting differs.
 std::string because_of_sentence(const ConfigDifference& difference);
-/// Returns the lists "Because of", "Not simulated" and so on. They include the new warnings, since
-/// the reader of a pull request does not see standard error.
-std::string config_difference_markdown(const ConfigDifference& difference);
-
-/// The largest change in failed requests, in the unit of `nines run` and `nines review`.
-struct FailedRequestsHeadline {
-  std::string change;  ///< "Failed requests of `shop`: equal to 8 min → 52 min of downtime a year"
-  std::string remarks;  ///< " (4.84 → 4.01 nines)"
-};
-std::optional<FailedRequestsHeadline> failed_requests_headline(const ComparedDesign& baseline,
-                                                               const ComparedDesign& design);
-
-/// Returns the lines above the tables in a terminal, or "" if all designs are topologies.
-std::string config_comparison_text(const Comparison& comparison, const DesignOrigins& origins,
-                                   const AnsiStyle& style);
+/// Returns the lines "Because of", "Not simulated" and so on.
+LabelledLines config_difference_lines(const Localiser& i18n, const ConfigDifference& difference);
 
 }  // namespace nines::report

@@ -4,17 +4,12 @@
 #include <array>
 #include <cmath>
 #include <string_view>
-#include "studies/report/summary/assumed.hpp"
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/cause_label.hpp"
 #include "studies/report/format/quantities.hpp"
-#include "studies/report/study/incident_changes.hpp"
-#include "studies/report/summary/fill_output.hpp"
-#include "studies/report/summary/incident_output.hpp"
-#include "studies/report/summary/verdict_output.hpp"
 #include "studies/simulation/estimate/data_loss.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/named_estimates.hpp"
@@ -175,13 +170,6 @@ std::string variance_reduction_text(const std::vector<const DesignDifference*>& 
 }
 
 }  // namespace
-
-bool was_stopped_early(const Comparison& comparison) {
-  return std::ranges::any_of(comparison.designs, [](const ComparedDesign& design) {
-    return design.outcome.stop_reason == StopReason::interrupt ||
-           design.outcome.stop_reason == StopReason::time_limit;
-  });
-}
 
 const char* significance_text(const DesignDifference& d) {
   if (d.is_significant())
@@ -349,40 +337,6 @@ std::string factor_effects_text(const Study& study, const StudyEstimates& estima
   return table.render(style) + "\n";
 }
 
-/// True if the write latency of some service is not shown as the same in all designs.
-bool differs_in_write_latency(const Comparison& comparison) {
-  const auto text_of = [](const ComparedDesign& design, const ServiceEstimates& service) {
-    const std::optional<Estimate> latency_s = write_latency_s(design.estimates, service.name);
-    return latency_s ? format_duration(latency_s->value) : "";
-  };
-  const ComparedDesign& baseline = comparison.designs.front();
-  return std::ranges::any_of(baseline.estimates.services, [&](const ServiceEstimates& service) {
-    return std::ranges::any_of(comparison.designs, [&](const ComparedDesign& design) {
-      return text_of(design, service) != text_of(baseline, service);
-    });
-  });
-}
-
-/// Returns a table for the services that are never repaired, or "" if there is none.
-std::string reliability_table_text(const Comparison& comparison, double horizon_s,
-                                   const AnsiStyle& style) {
-  TextTable table({"design", "service", "reliability over " + format_period(horizon_s),
-                   "mean time to first outage"});
-  bool has_rows = false;
-  for (const ComparedDesign& design : comparison.designs) {
-    for (const ServiceEstimates& s : design.estimates.services) {
-      if (s.parent_service_index || !s.is_never_repaired) continue;
-      const auto hours = [](double time_s) { return format_number(time_s / 3600.0) + " h"; };
-      const std::optional<Estimate>& life_s = s.time_to_first_outage_s;
-      table.add_row({design.name, s.name,
-                     format_percent(Localiser(Language::english), s.no_outage_probability),
-                     life_s ? style.estimate_text(*life_s, hours) : "not estimated"});
-      has_rows = true;
-    }
-  }
-  return has_rows ? table.render(style, 2) + "\n" : "";
-}
-
 }  // namespace
 
 std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
@@ -420,74 +374,6 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
     for (const DesignDifference& d : design.differences_from_reference)
       all_differences.push_back(&d);
   }
-  return out + variance_reduction_text(all_differences);
-}
-
-std::string comparison_text(const Comparison& comparison,
-                            const std::vector<SkippedInvalidDesign>& skipped,
-                            const Campaign& campaign, const AnsiStyle& style) {
-  const OptionalTableColumns columns = optional_columns_needed_by(comparison.designs);
-  const auto runs = comparison.designs.front().outcome.summary.runs;
-  std::string out = style.faint(
-      fmt::format("{} · {} runs of {} each, with common random numbers · seed {} · {:.4g} % "
-                  "confidence intervals\n",
-                  format_count(comparison.designs.size(), "design"), format_integer(runs),
-                  format_period(campaign.horizon_s), campaign.seed, 100.0 * campaign.confidence));
-  if (was_stopped_early(comparison)) out += style.bad("interrupted: partial result") + "\n";
-  const auto is_precise = [](const ComparedDesign& design) {
-    return design.outcome.stop_reason == StopReason::precision;
-  };
-  if (campaign.precision && !std::ranges::all_of(comparison.designs, is_precise))
-    out += style.warning("--precision was not reached") + "\n";
-  out += "\n";
-  std::vector<std::string> headers{"design", "service"};
-  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
-  for (const std::string& header : column_headers(columns, basis)) headers.push_back(header);
-  const bool shows_latency = differs_in_write_latency(comparison);
-  const std::ptrdiff_t after_lost_writes = columns.currency.empty() ? 0 : 1;
-  if (shows_latency) headers.insert(headers.end() - after_lost_writes, "write latency");
-  TextTable table(headers);
-  const DesignDifferenceFormatter formatter(basis);
-  TextTable differences({"design", "measure", "difference", "confidence interval", ""});
-  std::vector<const DesignDifference*> all_differences;
-  for (const ComparedDesign& design : comparison.designs) {
-    const Estimates scaled = scale_to_period(design.estimates, basis.period_years());
-    for (const ServiceEstimates& s : scaled.services) {
-      if (s.parent_service_index) continue;
-      std::vector<std::string> cells{design.name, s.name};
-      for (const std::string& cell : default_table_cells(scaled, s, columns)) cells.push_back(cell);
-      if (shows_latency) {
-        const Estimate latency_s = write_latency_s(scaled, s.name).value_or(Estimate{0, 0, 0});
-        cells.insert(cells.end() - after_lost_writes,
-                     s.request_availability ? format_duration(latency_s.value) : "");
-      }
-      table.add_row(cells);
-    }
-    for (const DesignDifference& d : design.differences) {
-      all_differences.push_back(&d);
-      if (d.is_of_request_class) continue;
-      differences.add_row(
-          {design.name,
-           (d.service.empty() ? "" : d.service + ", ") + formatter.measure_name(d.measure),
-           formatter.signed_value_text(d.measure, d.difference.value),
-           formatter.interval_text(d.measure, d.difference),
-           significance_text(d) + permanent_loss_remark(design, d)});
-    }
-  }
-  out += reliability_table_text(comparison, campaign.horizon_s, style);
-  out += table.render(style, 2) + undersampling_footnote(comparison.designs, "", style) + "\n";
-  for (const SkippedInvalidDesign& skipped_design : skipped) {
-    out += fmt::format("{} is invalid: {}\n\n", skipped_design.name, skipped_design.reason);
-  }
-  out += style.bold("Differences from " + comparison.designs.front().name) + "\n";
-  out += differences.render(style, 2) + "\n" + incident_changes_text(comparison, style);
-  SummaryLines assumed;
-  for (const ComparedDesign& design : comparison.designs) {
-    const std::string text = assumed_text(Localiser(Language::english), design.estimates);
-    if (!text.empty()) assumed.push_back({"Assumed", design.name + ": " + text, Tone::warning});
-  }
-  if (!assumed.empty()) out += summary_lines_text(assumed, style) + "\n";
-  out += fill_of_designs_text(comparison, style);
   return out + variance_reduction_text(all_differences);
 }
 

@@ -28,19 +28,6 @@ const char* study_solution_text(const Study& study);
 std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
                        const AnsiStyle& style);
 
-/// A design that was left out of a comparison because it is invalid.
-struct SkippedInvalidDesign {
-  std::size_t index = 0;  ///< position among all designs, valid or not
-  std::string name;
-  std::string reason;
-};
-/// True if an interrupt or the time limit left a design with fewer runs than it needs.
-bool was_stopped_early(const Comparison& comparison);
-/// Returns a table of the designs, and a table of their differences from the first valid design.
-std::string comparison_text(const Comparison& comparison,
-                            const std::vector<SkippedInvalidDesign>& skipped,
-                            const Campaign& campaign, const AnsiStyle& style);
-
 /// Turns a measure key into plain words: "downtime_per_year_s" becomes "downtime a year".
 std::string format_measure_name(std::string measure);
 /// Formats a value in the unit of `measure`: "99.98 %" or "3 min". `half_width`, half the width of

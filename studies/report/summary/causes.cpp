@@ -352,32 +352,26 @@ std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& co
       TriggerDetail::category);
 }
 
-std::string causes_text(const SummaryContext& context, const ServiceEstimates& service) {
-  constexpr std::size_t kMaxLineWidth = 72;  // exceeded if the named causes explain too little
-  constexpr std::size_t kMaxColumns = 84;    // a Korean character takes two columns
-  constexpr std::size_t kMaxCausesNamed = 10;
-  std::vector<LabelledDowntimeCause> sorted = downtime_causes(context, service);
-  const Localiser& i18n = context.i18n;
-  if (!is_availability_above_nine_nines(service) && !leads_with_reliability(service))
-    add_downtimes(i18n, service, sorted);
-  if (sorted.empty()) return {};
-  const bool is_brief = context.top_level_services.size() > 1;
-  std::string text = sorted.front().label + " " + downtime_and_share_text(i18n, sorted.front());
-  double unexplained = 1.0 - sorted.front().share.value;
-  for (const LabelledDowntimeCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
-    const std::string item = cause.label + " " + downtime_and_share_text(i18n, cause);
-    const bool fits = !is_brief && cause.share.value >= 0.01 &&
-                      character_count(text) + character_count(item) <= kMaxLineWidth &&
-                      display_width(text) + display_width(item) <= kMaxColumns;
-    // For an import, list every cause of 10 % or more: `nines review` may advise a fix for it.
-    const bool must_show = context.is_import() && cause.share.value >= 0.1;
-    if (!fits && !must_show && unexplained < kMaxUnexplainedShare) break;
-    text += ", " + item;
+std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,
+                                                  const ServiceEstimates& service) {
+  constexpr std::size_t kUsualCount = 3;  // exceeded if these explain too little
+  constexpr std::size_t kMaxCount = 8;
+  constexpr double kMinShare = 0.01;
+  std::vector<LabelledDowntimeCause> causes;
+  double unexplained = 1.0;
+  for (const LabelledDowntimeCause& cause : downtime_causes(context, service)) {
+    const bool is_needed = cause.share.value >= kMinNotableShare ||
+                           unexplained >= kMaxUnexplainedShare ||
+                           (causes.size() < kUsualCount && cause.share.value >= kMinShare);
+    if (!is_needed || causes.size() == kMaxCount) break;
+    causes.push_back(cause);
     unexplained -= cause.share.value;
   }
-  return unexplained >= 0.02 && !is_brief
-             ? text + i18n(", other {}", i18n.rounded_percent(unexplained))
-             : text;
+  if (!causes.empty() && unexplained >= 2 * kMinShare)
+    causes.push_back({context.i18n("other causes"), {unexplained, unexplained, unexplained}});
+  if (!is_availability_above_nine_nines(service) && !leads_with_reliability(service))
+    add_downtimes(context.i18n, service, causes);
+  return causes;
 }
 
 }  // namespace nines::report

@@ -225,6 +225,26 @@ std::string unmodelled_common_causes_text(const SummaryContext& context,
               i18n.join_names(names));
 }
 
+/// Leaves out the risks that nearly every topology omits, such as human error.
+std::vector<std::string> particular_unmodelled_risks(const SummaryContext& context) {
+  const Localiser& i18n = context.i18n;
+  const Topology& topology = context.report.topology;
+  const FailureModelOmissions blind_spots = find_failure_model_omissions(topology);
+  std::vector<std::string> risks;
+  if (has_leaderless_writes(topology)) risks.push_back(i18n("overwritten concurrent updates"));
+  risks.push_back(unmodelled_common_causes_text(context, blind_spots));
+  if (!blind_spots.never_failing_infrastructure.empty()) {
+    risks.push_back(
+        i18n("failures of {}", i18n.join_names(blind_spots.never_failing_infrastructure)));
+  }
+  append(risks, unmeasured_risks(i18n, context.report.estimates));
+  if (blind_spots.has_no_replicated_data_loss) {
+    risks.push_back(i18n("deletion or corruption that reaches all replicas"));
+  }
+  std::erase(risks, "");
+  return risks;
+}
+
 /// Counts the inputs by kind of source: "17 values (3 sourced, 14 guessed)".
 std::string input_citation_counts_summary(const Localiser& i18n,
                                           const std::vector<InputSensitivity>& inputs) {
@@ -309,10 +329,7 @@ SummaryLines assumed_lines(const SummaryContext& context) {
   const Assessment& estimates = context.report.estimates;
   const AssumptionList notable = notable_assumptions(estimates);
   if (notable.empty()) return {};
-  SummaryLines lines{{.label = i18n("Assumed"),
-                      .text = assumed_text(i18n, estimates),
-                      .tone = Tone::warning,
-                      .is_downtime_caveat = true}};
+  SummaryLines lines{{i18n("Assumed"), assumed_text(i18n, estimates), Tone::warning}};
   Remedy remedy{Remedy::Kind::enter_typical_values};
   for (const Assumption* const assumption : notable) {
     if (assumption->has_typical_values())
@@ -354,32 +371,15 @@ SummaryLines warning_lines(const SummaryContext& context) {
   return lines;
 }
 
-std::vector<std::string> particular_unmodelled_risks(const SummaryContext& context) {
-  const Localiser& i18n = context.i18n;
-  const Topology& topology = context.report.topology;
-  const FailureModelOmissions blind_spots = find_failure_model_omissions(topology);
-  std::vector<std::string> risks;
-  if (has_leaderless_writes(topology)) risks.push_back(i18n("overwritten concurrent updates"));
-  risks.push_back(unmodelled_common_causes_text(context, blind_spots));
-  if (!blind_spots.never_failing_infrastructure.empty()) {
-    risks.push_back(
-        i18n("failures of {}", i18n.join_names(blind_spots.never_failing_infrastructure)));
-  }
-  append(risks, unmeasured_risks(i18n, context.report.estimates));
-  if (blind_spots.has_no_replicated_data_loss) {
-    risks.push_back(i18n("deletion or corruption that reaches all replicas"));
-  }
-  std::erase(risks, "");
-  return risks;
-}
-
 SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const Topology& topology = context.report.topology;
   const ModelledEventKinds events = find_modelled_event_kinds(topology);
   std::vector<std::string> risks = particular_unmodelled_risks(context);
   // The author of a topology with any planned work has thought of the others; an import has not.
-  if (context.is_import() || (!events.has_bad_releases && !events.has_maintenance)) {
+  // The subtitle of a brief summary says that only failures are modelled.
+  if (context.is_import() ||
+      (!context.is_brief() && !events.has_bad_releases && !events.has_maintenance)) {
     if (!events.has_maintenance) risks.push_back(i18n("maintenance"));
     if (!events.has_bad_releases) risks.push_back(i18n("deployments"));
     if (!events.has_human_error) risks.push_back(i18n("human error"));

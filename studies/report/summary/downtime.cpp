@@ -14,11 +14,6 @@
 namespace nines::report {
 namespace {
 
-constexpr std::size_t kMaxServicesInSummary = 8;
-// These keep the summary within its rows.
-constexpr std::size_t kMaxServicesInTerminal = 4;
-constexpr std::size_t kMaxServiceRowsInTerminal = 7;
-
 /// Formats nines to one decimal, never rounding up to a whole number: 3.96 becomes "3.9".
 std::string nines_text(double unavailability) {
   const double nines = std::clamp(0.0 - std::log10(unavailability), 0.0, kMaxNines);
@@ -50,6 +45,22 @@ std::string availability_summary(const SummaryContext& context, const ServiceEst
   return is_availability_above_nine_nines(s) ? bound : i18n("probably above {}", bound);
 }
 
+/// Says that the availability is exact, and gives that of the steady state if it is different.
+std::string exact_availability_note(const SummaryContext& context, const ServiceEstimates& s) {
+  constexpr double kNotableDifference = 0.002;
+  const ExactService* const exact = context.exact_of(s);
+  if (exact == nullptr || is_availability_above_nine_nines(s)) return {};
+  const Localiser& i18n = context.i18n;
+  const double lost = exact->unavailability;
+  if (lost >= 1.0 || std::fabs(lost / s.unavailability.value - 1.0) < kNotableDifference)
+    return i18n(", exact");
+  const std::string long_run = format_availability_digits({lost, lost, lost});
+  return context.report.has_one_year_runs()
+             ? i18n(", exact for the first year; in the long run {} %", long_run)
+             : i18n(", exact for the first {}; in the long run {} %",
+                    i18n.duration(context.report.campaign.horizon_s), long_run);
+}
+
 /// Describes the 90 % range due to input uncertainty, widened to cover the confidence interval.
 /// Returns "" if there is none.
 std::string input_uncertainty_summary(const SummaryContext& context, const ServiceEstimates& s) {
@@ -74,17 +85,32 @@ std::string input_uncertainty_summary(const SummaryContext& context, const Servi
 
 bool has_notable_partial_outages(const ServiceEstimates& s) { return partial_share_of(s) >= 0.05; }
 
+/// True if some failures that take the service down start no outage, as when it is down already.
+bool has_fewer_outages_than_failures(const SummaryContext& context, const ServiceEstimates& s) {
+  constexpr double kVisibleRatio = 1.04;
+  return s.incidents && std::ranges::any_of(s.incidents->rows, [&](const Incident& row) {
+           return row.outage_s.bad > 0 &&
+                  row.per_year.value * context.estimates.rate_basis.period_years() >
+                      kVisibleRatio * s.outages_per_year.value;
+         });
+}
+
 std::string outage_count_text(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const double count = s.outages_per_year.value;
-  if (has_notable_partial_outages(s))
-    return i18n(", {} of it partial", i18n.rounded_percent(partial_share_of(s)));
+  if (has_notable_partial_outages(s)) {
+    return i18n("; {} of it while only some requests fail",
+                i18n.rounded_percent(partial_share_of(s)));
+  }
   if (!(count > 0)) return {};
-  const std::string amount = format_two_significant_digits(count);
-  if (count >= 0.95) return i18n(", in {} outage{}", amount, amount == "1" ? "" : "s");
-  return context.estimates.rate_basis.is_per_run
-             ? i18n("; one outage in {} runs", format_two_significant_digits(1.0 / count))
-             : i18n("; one outage in {} years", format_two_significant_digits(1.0 / count));
+  const std::string amount = format_two_significant_digits(count >= 0.95 ? count : 1.0 / count);
+  const std::string text =
+      count >= 0.95 ? i18n(", in {} outage{}", amount, amount == "1" ? "" : "s")
+      : context.estimates.rate_basis.is_per_run ? i18n("; one outage in {} runs", amount)
+                                                : i18n("; one outage in {} years", amount);
+  return has_fewer_outages_than_failures(context, s)
+             ? text + i18n(", as not every failure starts one")
+             : text;
 }
 
 /// Describes the mean downtime with its confidence interval, and the number of outages.
@@ -100,7 +126,8 @@ std::string downtime_summary(const SummaryContext& context, const ServiceEstimat
                 context.with_per_year_or_run_suffix(i18n.rough_duration(downtime.high)));
   }
   return context.with_per_year_or_run_suffix(mean_downtime_text(i18n, downtime)) +
-         duration_precision_text(context, downtime) + outage_count_text(context, s);
+         (context.exact_of(s) == nullptr ? duration_precision_text(context, downtime) : "") +
+         outage_count_text(context, s);
 }
 
 /// Describes the share of requests that fail, and the downtime that would fail as many.
@@ -117,69 +144,69 @@ std::string requests_summary(const SummaryContext& context, const ServiceEstimat
          duration_precision_text(context, time_s);
 }
 
-/// Describes the mean length of an outage, and the downtime of a bad year.
+/// Describes the downtime of one year, or run, in 20.
+std::string bad_year_summary(const SummaryContext& context, const ServiceEstimates& s) {
+  const double p95_s = s.downtime_quantiles_s.p95.value;
+  constexpr double kNotableRatio = 1.2;
+  if (!(p95_s > kNotableRatio * s.downtime_per_year_s.value) || is_availability_above_nine_nines(s))
+    return {};
+  const std::string downtime = context.i18n.rough_duration(p95_s);
+  if (context.report.has_one_year_runs())
+    return context.i18n("one year in 20 has more than {}", downtime);
+  return context.estimates.rate_basis.is_per_run
+             ? context.i18n("one run in 20 has more than {}", downtime)
+             : "";
+}
+
+/// Describes the length of a full outage, of any cause.
 std::string outage_lengths_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  if (!(s.outages_per_year.value > 0) || !s.outage_duration_s ||
-      is_availability_above_nine_nines(s))
+  if (!(s.outages_per_year.value > 0) || !s.outage_duration_s || s.is_never_repaired ||
+      is_negligible_unavailability(full_outage_time_s(s).value / kYear_s))
     return {};
+  const std::string frequency =
+      has_notable_partial_outages(s)
+          ? frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; "
+          : "";
   const double mean_s = s.outage_duration_s->value;
-  std::string text = i18n("last {} on average", i18n.rough_duration(mean_s));
-  const double p95_downtime_s = s.downtime_quantiles_s.p95.value;
-  if (!(p95_downtime_s > 0) || has_notable_partial_outages(s) ||
-      !(context.report.has_one_year_runs() || context.estimates.rate_basis.is_per_run))
-    return text;
-  // A bad year with less downtime than one average outage would look like a contradiction.
   const double median_s = s.outage_duration_quantiles_s.value_or(Quantiles{}).p50.value;
-  if (p95_downtime_s < mean_s && median_s > 0 && 2.0 * median_s < mean_s) {
-    return i18n("typically last {}; rare, long ones raise the average to {}",
-                i18n.rough_duration(median_s), i18n.rough_duration(mean_s));
-  }
-  return text + (context.report.has_one_year_runs()
-                     ? i18n("; one year in 20 has more than {} of downtime",
-                            i18n.rough_duration(p95_downtime_s))
-                     : i18n("; one run in 20 has more than {} of downtime",
-                            i18n.rough_duration(p95_downtime_s)));
+  if (!(median_s > 0 && 1.2 * median_s < mean_s))
+    return frequency + i18n("last {} on average", i18n.rough_duration(mean_s));
+  return frequency + i18n("typically last {}; long ones raise the average to {}",
+                          i18n.rough_duration(median_s), i18n.rough_duration(mean_s));
 }
 
-/// Returns the lines on the requests, availability and downtime of a service. A text may be empty.
-SummaryLines availability_lines(const SummaryContext& context, const ServiceEstimates& s) {
-  const Localiser& i18n = context.i18n;
-  const std::string downtime = i18n("Downtime");
-  return {
-      {.label = i18n("Availability"),
-       .text = availability_summary(context, s),
-       .is_downtime_caveat = is_availability_above_nine_nines(s)},
-      {downtime,
-       (s.is_of_average_guest ? i18n("for each guest, ") : "") + downtime_summary(context, s)},
-      {.label = downtime,
-       .text = input_uncertainty_summary(context, s),
-       .is_downtime_caveat = true},
-      {i18n("Worst year"), years_text(context, s)},
-      {i18n("Requests"), failed_requests_exceed_downtime(s) ? requests_summary(context, s) : ""}};
-}
-
+/// Returns the lines that a row of the table of services replaces.
 SummaryLines leading_lines(const SummaryContext& context, const ServiceEstimates& s) {
+  const Localiser& i18n = context.i18n;
   SummaryLines lines = reliability_lines(context, s);
-  if (!leads_with_reliability(s)) append(lines, availability_lines(context, s));
+  if (leads_with_reliability(s)) return lines;
+  lines.push_back({i18n("Availability"),
+                   availability_summary(context, s) + exact_availability_note(context, s)});
+  lines.push_back({i18n("Downtime"), (s.is_of_average_guest ? i18n("for each guest, ") : "") +
+                                         downtime_summary(context, s)});
+  lines.push_back({i18n("Downtime"), bad_year_summary(context, s)});
   return lines;
 }
 
-/// Moves the labels into the texts, and labels all lines with `name` instead.
-void label_with_service_name(const Localiser& i18n, const std::string& name, SummaryLines& lines) {
-  std::string previous_label;
-  for (SummaryLine& line : lines) {
-    const bool continues = std::exchange(previous_label, line.label) == line.label;
-    if (!line.label.empty()) {
-      line.text =
-          line.label + (continues ? i18n.in_context("between clauses")(" ") : ": ") + line.text;
-    }
-    line.label = name;
+/// Returns the other lines on one service. A text may be empty.
+SummaryLines further_lines(const SummaryContext& context, const ServiceEstimates& s) {
+  const Localiser& i18n = context.i18n;
+  SummaryLines lines;
+  if (!leads_with_reliability(s)) {
+    lines = {
+        {i18n("Downtime"), input_uncertainty_summary(context, s)},
+        {i18n("Worst year"), years_text(context, s)},
+        {i18n("Requests"), failed_requests_exceed_downtime(s) ? requests_summary(context, s) : ""}};
   }
-}
-
-void erase_empty_lines(SummaryLines& lines) {
-  std::erase_if(lines, [](const SummaryLine& line) { return line.text.empty(); });
+  // The table of incidents gives the length of each kind of outage.
+  if (!context.is_brief() || !s.incidents || s.incidents->rows.empty()) {
+    lines.push_back({has_notable_partial_outages(s) ? i18n("Full outages") : i18n("Outages"),
+                     outage_lengths_summary(context, s)});
+  }
+  append(lines, first_outage_lines(context, s));
+  append(lines, spare_stock_lines(context, s));
+  return lines;
 }
 
 /// Returns the lines on data loss, worst first. Services with the same data groups share one line.
@@ -203,13 +230,13 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   }
   const std::string label = context.i18n("Lost writes");
   if (losses.empty()) {
-    if (context.is_import()) return {};  // an import does not model the data of every component
+    // An import does not model the data of every component.
+    if (context.is_import() || context.is_brief()) return {};
     return {{.label = label,
              .text = has_leaderless_writes(context.report.topology)
                          ? context.i18n(
                                "none to failures, but concurrent updates may overwrite each other")
-                         : context.i18n("none: no group in this model can lose writes"),
-             .place = TerminalPlace::elsewhere}};
+                         : context.i18n("none: no group in this model can lose writes")}};
   }
   std::ranges::stable_sort(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
@@ -221,7 +248,6 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
     if (text.empty()) continue;
     lines.push_back({label, losses.size() > 1 ? fmt::format("{}: {}", service, text) : text,
                      loss.names_of_groups_with_losses.empty() ? Tone::plain : Tone::warning});
-    lines.back().dispensability = lines.size() > 1 ? 4 : 0;
   }
   if (losses.size() > kMaxLines && !lines.empty()) {
     lines.back().text += context.i18n("; other services with data: {}", losses.size() - kMaxLines);
@@ -236,11 +262,11 @@ SummaryLines durability_lines(const SummaryContext& context) {
       context.report.campaign.measure_options.objectives.durability)
     return {};
   const bool was_seen = service->permanent_losses_per_year->value > 0;
-  if (!was_seen && service->durability_nines->low < 1) return {};  // too few runs to say anything
+  const bool had_too_few_runs = service->durability_nines->low < 1;
+  if (!was_seen && (had_too_few_runs || context.is_brief())) return {};
   return {{.label = context.i18n("Durability"),
            .text = permanent_loss_sentence(context, *service),
-           .tone = was_seen ? Tone::warning : Tone::plain,
-           .dispensability = was_seen ? 0 : 4}};
+           .tone = was_seen ? Tone::warning : Tone::plain}};
 }
 
 /// Returns a line on outages that end without a repair (as by failover), the longest of each kind.
@@ -256,51 +282,56 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
   std::erase_if(pauses, [&](const SelfRecoveringOutage& pause) {
     return !seen.emplace(pause.component_name, pause.ended_by).second;
   });
-  if (pauses.empty()) return {};
+  if (pauses.empty() || context.is_brief()) return {};
   return {{.label = context.i18n("Recovery"),
            .text = context.i18n("on average {}",
-                                join(describe_transient_outages(context.i18n, pauses, 2), "; ")),
-           .dispensability = 5}};
+                                join(describe_transient_outages(context.i18n, pauses, 2), "; "))}};
 }
 
-std::size_t count_missed_objectives(const SummaryContext& context, const ServiceEstimates& s) {
-  return static_cast<std::size_t>(
-      std::ranges::count(service_verdict_lines(context, s), Tone::bad, &SummaryLine::tone));
+std::span<const ServiceEstimates* const> listed_services(const SummaryContext& context) {
+  return first_n(context.top_level_services, context.is_brief() ? 5 : 20);
 }
 
-/// A service needs a row for its downtime, and about two for each objective that it misses.
-std::size_t count_listed_services(const SummaryContext& context) {
-  if (!context.may_name_keys()) return kMaxServicesInSummary;
-  std::size_t count = 0;
-  std::size_t rows = 0;
-  for (const ServiceEstimates* const s :
-       first_n(context.top_level_services, kMaxServicesInTerminal)) {
-    rows += 1 + 2 * count_missed_objectives(context, *s);
-    if (count == 0 || rows <= kMaxServiceRowsInTerminal) ++count;
-  }
-  return count;
-}
-
-SummaryLine unlisted_services_line(const SummaryContext& context, std::size_t listed) {
-  const auto unlisted = std::span(context.top_level_services).subspan(listed);
-  std::vector<std::string> missing;
-  for (const ServiceEstimates* const s : unlisted) {
-    if (count_missed_objectives(context, *s) > 0) missing.push_back(s->name);
-  }
+Text downtime_cell(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  const std::string count = format_integer(unlisted.size());
-  if (missing.empty())
-    return {"…", i18n("services that are at least as available, not shown: {}", count)};
-  return {"…",
-          i18n("other services: {}; an objective is MISSED by {}", count, i18n.join_names(missing)),
-          Tone::bad};
+  const Estimate& downtime_s = s.downtime_per_year_s;
+  if (cannot_go_down(s)) return i18n("none");
+  if (is_availability_above_nine_nines(s)) return i18n("negligible");
+  if (s.no_downtime_seen) return i18n("probably under {}", i18n.rough_duration(downtime_s.high));
+  const std::string mean = mean_downtime_text(i18n, downtime_s);
+  return {s.is_of_average_guest ? i18n("{} for each guest", mean) : mean, Tone::plain,
+          context.exact_of(s) != nullptr ? i18n("exact")
+          : is_same_in_every_run(downtime_s)
+              ? ""
+              : i18n.duration_range(downtime_s.low, downtime_s.high)};
+}
+
+Table::Row service_row(const SummaryContext& context, const ServiceEstimates& s) {
+  const Localiser& i18n = context.i18n;
+  Table::Row row{{s.name, "", "", "", ""}};
+  if (!leads_with_reliability(s)) {
+    const bool has_figure = !s.no_downtime_seen && !is_availability_above_nine_nines(s);
+    if (has_figure) row.cells[1] = i18n("{} %", format_availability_digits(s.unavailability));
+    row.cells[2] = downtime_cell(context, s);
+  }
+  if (s.is_never_repaired && !cannot_go_down(s)) {
+    const KeyFigure reliability = reliability_figure(context, s);
+    row.cells[3] = {i18n("{} %", reliability.value), Tone::plain, reliability.notes.front()};
+  }
+  if (const auto causes = notable_causes(context, s); !causes.empty())
+    row.cells[4] = causes.front().label + ": " + downtime_and_share_text(i18n, causes.front());
+  return row;
 }
 
 SummaryLines recovery_fill_and_cost_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   SummaryLines lines = transient_outage_lines(context);
   // The size of an import's hosts is a guess.
-  if (!context.is_import()) append(lines, fill_lines(i18n, context.report.estimates.fill));
+  std::vector<Fill> fill =
+      context.is_import() ? std::vector<Fill>() : context.report.estimates.fill;
+  if (context.is_brief())
+    std::erase_if(fill, [](const Fill& f) { return f.today.all_working.used == 0; });
+  append(lines, fill_lines(i18n, fill));
   if (const auto& costs = context.estimates.costs) {
     lines.push_back({i18n("Cost"), context.with_per_year_or_run_suffix(
                                        format_money(costs->total.value) + " " + costs->currency)});
@@ -327,65 +358,51 @@ std::string permanent_loss_sentence(const SummaryContext& context,
              : i18n("data lost for good {}", text);
 }
 
-SummaryLines single_service_lines(const SummaryContext& context) {
+Table services_table(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const ServiceEstimates& s = *context.top_level_services.front();
-  SummaryLines lines = leading_lines(context, s);
-  std::string outages = s.is_never_repaired ? "" : outage_lengths_summary(context, s);
-  const bool are_partial_notable = has_notable_partial_outages(s);
-  if (are_partial_notable && is_negligible_unavailability(full_outage_time_s(s).value / kYear_s))
-    outages.clear();
-  if (are_partial_notable && !outages.empty()) {
-    outages.insert(
-        0, frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value) + "; ");
+  Table table{{{i18n("Service"), Table::Align::left},
+               {i18n("Availability")},
+               {context.with_per_year_or_run_suffix(i18n("Downtime"))},
+               {i18n("reliability over {}", i18n.duration(context.report.campaign.horizon_s))},
+               {i18n("Main cause"), Table::Align::left}}};
+  if (context.top_level_services.size() == 1) return table;
+  for (const ServiceEstimates* const s : listed_services(context))
+    table.rows.push_back(service_row(context, *s));
+  if (const std::size_t unlisted = context.top_level_services.size() - table.rows.size())
+    table.rows.push_back(
+        {{i18n("and {} more", unlisted), "", "", "", i18n("none is down longer")}});
+  return table;
+}
+
+SummaryLines figure_lines(const SummaryContext& context) {
+  const bool is_single_service = context.top_level_services.size() == 1;
+  SummaryLines lines;
+  if (is_single_service) lines = leading_lines(context, *context.top_level_services.front());
+  std::set<std::string> labels;
+  for (const ServiceEstimates* const s : listed_services(context)) {
+    for (SummaryLine& line : further_lines(context, *s)) {
+      // A brief summary has each kind of line only for the least available service that has it.
+      if (line.text.empty() || (!labels.insert(line.label).second && context.is_brief())) continue;
+      if (!is_single_service) line.text.insert(0, s->name + ": ");
+      const auto last = std::ranges::find_last(lines, line.label, &SummaryLine::label);
+      lines.insert(last.empty() ? lines.end() : last.begin() + 1, std::move(line));
+    }
   }
-  lines.push_back({.label = are_partial_notable ? i18n("Full outages") : i18n("Outages"),
-                   .text = outages,
-                   .dispensability = 2});
   append(lines, data_loss_lines(context));
   append(lines, durability_lines(context));
-  lines.push_back({i18n("Causes"), causes_text(context, s)});
-  append(lines, spare_stock_lines(context, s));
   append(lines, recovery_fill_and_cost_lines(context));
-  erase_empty_lines(lines);
   return lines;
 }
 
-SummaryLines per_service_lines(const SummaryContext& context) {
-  constexpr std::size_t kMaxLabelWidth = 20;
+SummaryLines downtime_limit_lines(const SummaryContext& context) {
+  const ServiceEstimates& s = *context.top_level_services.front();
+  if (context.top_level_services.size() > 1 || leads_with_reliability(s)) return {};
   const Localiser& i18n = context.i18n;
-  const auto services = first_n(context.top_level_services, count_listed_services(context));
-  // Long names often differ only at the end, so they get a line of their own instead of a label.
-  const bool has_headings = context.is_import() || std::ranges::any_of(services, [](const auto* s) {
-                              return display_width(s->name) > kMaxLabelWidth;
-                            });
-  SummaryLines lines;
-  for (const ServiceEstimates* const s : services) {
-    SummaryLines block = leading_lines(context, *s);
-    if (!s->is_never_repaired) block.front().dispensability = 7;  // the downtime says it
-    block.push_back({.label = i18n("Causes"),
-                     .text = causes_text(context, *s),
-                     .dispensability = s == services.front() ? 2 : 4});
-    for (SummaryLine& line : spare_stock_lines(context, *s))
-      block.emplace_back(std::move(line)).dispensability = 3;
-    append(block, service_verdict_lines(context, *s));
-    erase_empty_lines(block);
-    for (SummaryLine& line : block) line.is_downtime_caveat = false;  // it is of one service only
-    if (has_headings) {
-      lines.push_back({.label = i18n("Service"), .text = s->name, .starts_section = true});
-    } else {
-      label_with_service_name(i18n, s->name, block);
-    }
-    append(lines, block);
-  }
-  const std::size_t block_lines = lines.size();
-  if (context.top_level_services.size() > services.size())
-    lines.push_back(unlisted_services_line(context, services.size()));
-  append(lines, data_loss_lines(context));
-  append(lines, durability_lines(context));
-  append(lines, recovery_fill_and_cost_lines(context));
-  if (has_headings && lines.size() > block_lines) lines[block_lines].starts_section = true;
-  return lines;
+  if (is_availability_above_nine_nines(s))
+    return {{i18n("Availability"), availability_summary(context, s)}};
+  const std::string range = input_uncertainty_summary(context, s);
+  if (range.empty()) return {};
+  return {{i18n("Downtime"), range}};
 }
 
 }  // namespace nines::report

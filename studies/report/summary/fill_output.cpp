@@ -28,7 +28,8 @@ double highest_share(const Fill& fill) {
 std::string fill_text(const Localiser& i18n, const Fill& fill) {
   const Fill::Use& today = fill.today.all_working;
   const std::string size = storage_size_text(today.capacity);
-  if (today.used == 0) return i18n("{}: {} usable, and no data given", fill.subject, size);
+  if (today.used == 0)
+    return i18n("{}: {} usable; the file does not say how much is used", fill.subject, size);
   std::string text = fill.resource == Fill::Resource::cpu
                          ? i18n("CPU of {0}: {1}", fill.subject, fill_percent(today))
                      : fill.resource == Fill::Resource::memory
@@ -61,28 +62,10 @@ SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill) {
   for (const Fill& f : sorted) {
     const double limit = f.resource == Fill::Resource::storage ? kPoolNearlyFull : kRoomTolerance;
     const bool is_too_full = highest_share(f) > limit;
-    // A terminal that is short of rows keeps the fullest.
-    const int dispensability = f.today.all_working.used == 0  ? 6
-                               : lines.empty() || is_too_full ? 0
-                                                              : 2;
-    lines.push_back({.label = i18n.in_context("fill level")("Full"),
-                     .text = fill_text(i18n, f),
-                     .tone = is_too_full ? Tone::warning : Tone::plain,
-                     .dispensability = dispensability,
-                     .is_also_in_details = true});
+    lines.push_back(
+        {i18n("Utilisation"), fill_text(i18n, f), is_too_full ? Tone::warning : Tone::plain});
   }
   return lines;
-}
-
-std::string fill_of_designs_text(const Comparison& comparison, const AnsiStyle& style) {
-  SummaryLines lines;
-  for (const ComparedDesign& design : comparison.designs) {
-    for (SummaryLine& line : fill_lines(Localiser(Language::english), design.estimates.fill)) {
-      line.label = "  " + design.name;
-      lines.push_back(std::move(line));
-    }
-  }
-  return lines.empty() ? "" : style.bold("Full") + "\n" + summary_lines_text(lines, style) + "\n";
 }
 
 }  // namespace nines::report

@@ -4,15 +4,11 @@
 #include <vector>
 
 #include "studies/report/summary/summary.hpp"
-#include "studies/simulation/run/compare.hpp"
 #include "topologies/features/replication/fill.hpp"
 
 namespace nines::report {
 
 /// Returns a line for each resource, the fullest first: "memory of pve-* 37 %, 48 % without pve-1".
 SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill);
-
-/// Returns those lines for each design; empty if none has a size.
-std::string fill_of_designs_text(const Comparison& comparison, const AnsiStyle& style);
 
 }  // namespace nines::report

@@ -17,11 +17,6 @@ std::string outage_end_reason_text(const Localiser& i18n, SelfRecoveringOutage::
   return i18n(kEndPhrases.at(static_cast<std::size_t>(ended_by)));
 }
 
-std::string with_per_year_or_run_suffix(const Localiser& i18n, const RateReportingPeriod& basis,
-                                        const std::string& amount) {
-  return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
-}
-
 /// Returns "30 a year; db loses writes in 2 incidents", or another form for rare losses.
 std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& basis,
                              const ServiceDataLoss& loss, const std::string& groups) {
@@ -29,10 +24,10 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
   const std::string frequency = frequency_text(i18n, basis, incidents);
   if (!loss.lost_writes_per_year || incidents < 1e-9)
     return i18n("{} loses writes {}", groups, frequency);
-  const std::string amount = with_per_year_or_run_suffix(
-      i18n, basis,
-      i18n.in_context("writes")("{}",
-                                format_two_significant_digits(loss.lost_writes_per_year->value)));
+  const std::string amount =
+      per_period_text(i18n, basis,
+                      i18n.in_context("writes")(
+                          "{}", format_two_significant_digits(loss.lost_writes_per_year->value)));
   if (loss.profile && loss.profile->rare) {
     return i18n("{} on average; {} loses {}, and {}", amount, groups,
                 loss_class_text(i18n, basis, loss.profile->typical),
@@ -61,11 +56,15 @@ std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& na
 
 }  // namespace
 
+std::string per_period_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                            const std::string& amount) {
+  return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
+}
+
 std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count) {
   if (count >= 0.95 || basis.is_per_run) {
     const std::string times = format_two_significant_digits(count);
-    return with_per_year_or_run_suffix(i18n, basis,
-                                       times == "1" ? i18n("once") : i18n("{} times", times));
+    return per_period_text(i18n, basis, times == "1" ? i18n("once") : i18n("{} times", times));
   }
   if (count < 1e-15) return i18n("practically never");
   const std::string years = format_two_significant_digits(1.0 / count);

@@ -18,6 +18,10 @@ inline std::vector<std::string> describe_transient_outages(const Localiser& i18n
       max_phrases);
 }
 
+/// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
+std::string per_period_text(const Localiser& i18n, const RateReportingPeriod& basis,
+                            const std::string& amount);
+
 /// Returns "2 times a year", or "once in 40 years" for a rare event. `count` is scaled to `basis`.
 std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count);
 

@@ -1,6 +1,7 @@
 #include "studies/report/summary/incident_output.hpp"
 
 #include "engine/base/lists.hpp"
+#include "studies/report/page/renderers.hpp"
 #include "studies/report/summary/incident_text.hpp"
 
 namespace nines::report {
@@ -18,8 +19,11 @@ std::string incident_details_text(const ServiceEstimates& service, const RateRep
     const std::vector<Incident>& rows = service.incidents->rows;
     const auto shown = first_n(rows, kMaxIncidentsInDetails);
     out += style.heading("incidents", "  worst first");
-    for (const std::string& line : incident_table_lines(i18n, {shown.begin(), shown.end()}))
-      out += "  " + line + "\n";
+    std::vector<IncidentCells> cells;
+    for (const Incident& row : shown) cells.push_back(incident_cells(i18n, row));
+    Page page(Language::english);
+    page.add(incident_table(i18n, cells));
+    out += page_text(page, style);
     out += style.and_n_more_line(rows.size(), kMaxIncidentsInDetails, "; --json lists all");
   }
   if (service.permanent_losses_per_year)

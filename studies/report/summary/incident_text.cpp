@@ -22,7 +22,7 @@ constexpr double kNotablePermanentShare = 0.01;
 constexpr double kNotableYearlyShare = 0.05;
 // A rarer combination is mentioned only if it loses data for good.
 constexpr double kMinNotableFrequency_per_year = 1e-6;
-constexpr std::size_t kMaxIncidentLabelWidth = 44;
+constexpr std::size_t kMaxIncidentLabelWidth = 64;
 
 /// Returns `site-*` for `site-a` and `site-b`, or nothing if the names have no such prefix.
 std::optional<std::string> common_name_pattern(const std::vector<std::string>& names) {
@@ -32,7 +32,21 @@ std::optional<std::string> common_name_pattern(const std::vector<std::string>& n
   return prefix + "*";
 }
 
-std::string incident_event_label(const Localiser& i18n, const IncidentEvent& event) {
+enum class IncidentWording : unsigned char { names_only, readable };
+
+/// Adds "failure" to a mode that is named after what fails, since "lb hardware" is no event.
+std::string failure_of_mode_text(const Localiser& i18n, const std::string& subject,
+                                 const std::string& mode) {
+  constexpr std::array<std::string_view, 12> kParts{
+      "battery", "board", "controller", "cooling", "disk",     "hardware",
+      "host",    "link",  "network",    "power",   "provider", "software"};
+  if (subject.starts_with(mode)) return i18n("{} failure", subject);
+  const std::string text = subject + " " + failure_mode_word(i18n, mode);
+  return contains(kParts, mode) ? i18n("{} failure", text) : text;
+}
+
+std::string incident_event_label(const Localiser& i18n, const IncidentEvent& event,
+                                 IncidentWording wording) {
   const std::string times = event.count > 1 ? fmt::format("{} × ", event.count) : "";
   if (event.components.empty())
     return times + format_outage_cause({event.cause}, [&](const char* term) { return i18n(term); });
@@ -44,9 +58,23 @@ std::string incident_event_label(const Localiser& i18n, const IncidentEvent& eve
   for (const auto& [pattern, members] : by_pattern)
     names.push_back(strip_failure_domain_prefix(members.size() > 1 ? pattern : members.front()));
   if (const auto pattern = common_name_pattern(names)) names = {*pattern};
-  return times + join(first_n(names, 2), "/") + (names.size() > 2 ? "/… " : " ") +
-         (is_scripted_fault(event.cause) ? i18n("scripted fault")
-                                         : failure_mode_word(i18n, event.cause.detail));
+  const std::string subject = join(first_n(names, 2), "/") + (names.size() > 2 ? "/…" : "");
+  if (is_scripted_fault(event.cause)) return times + subject + " " + i18n("scripted fault");
+  return times + (wording == IncidentWording::readable
+                      ? failure_of_mode_text(i18n, subject, event.cause.detail)
+                      : subject + " " + event.cause.detail);
+}
+
+std::string incident_words(const Localiser& i18n, const Incident& incident,
+                           IncidentWording wording) {
+  if (incident.role == IncidentRole::bad_release)
+    return i18n("bad version in '{}'", incident.events.front().cause.subject);
+  const std::string events = join(incident.events, " + ", [&](const IncidentEvent& event) {
+    return incident_event_label(i18n, event, wording);
+  });
+  return incident.role == IncidentRole::active    ? i18n("active {}", events)
+         : incident.role == IncidentRole::standby ? i18n("standby {}", events)
+                                                  : events;
 }
 
 std::string incident_time_text(const Localiser& i18n, double time_s) {
@@ -58,7 +86,7 @@ std::string incident_time_text(const Localiser& i18n, double time_s) {
 std::string typical_and_bad_text(const Localiser& i18n, const TypicalAndBad& time_s) {
   const std::string typical = incident_time_text(i18n, time_s.typical);
   return time_s.bad > kNotableBadRatio * time_s.typical
-             ? fmt::format("{} ({})", typical, incident_time_text(i18n, time_s.bad))
+             ? i18n("{} (1 in 10: over {})", typical, incident_time_text(i18n, time_s.bad))
              : typical;
 }
 
@@ -83,7 +111,7 @@ std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
   if (row.permanent_share >= kNotablePermanentShare)
     return i18n("for good in {} of cases", i18n.rounded_percent(row.permanent_share));
   if (row.recovery_point_s.bad > 0)
-    return i18n("{} of writes", typical_and_bad_text(i18n, row.recovery_point_s));
+    return i18n("the last {}", typical_and_bad_text(i18n, row.recovery_point_s));
   if (row.permanent_losses_per_year > 0) {
     return i18n("for good in {} of cases",
                 i18n.rounded_percent(row.permanent_losses_per_year / row.per_year.value));
@@ -177,18 +205,15 @@ std::string event_harm_text(const Localiser& i18n, const EventVerdict& verdict) 
 }  // namespace
 
 std::string incident_label(const Localiser& i18n, const Incident& incident) {
-  if (incident.role == IncidentRole::bad_release)
-    return i18n("bad version in '{}'", incident.events.front().cause.subject);
-  const std::string events = join(incident.events, " + ", [&](const IncidentEvent& event) {
-    return incident_event_label(i18n, event);
-  });
-  return incident.role == IncidentRole::active    ? i18n("active {}", events)
-         : incident.role == IncidentRole::standby ? i18n("standby {}", events)
-                                                  : events;
+  return incident_words(i18n, incident, IncidentWording::readable);
+}
+
+std::string incident_name(const Incident& incident) {
+  return incident_words(Localiser(Language::english), incident, IncidentWording::names_only);
 }
 
 IncidentCells incident_headings(const Localiser& i18n) {
-  return {i18n("If"), i18n("How often"), i18n("Down for (1 in 10)"), i18n("Data lost")};
+  return {i18n("If"), i18n("How often"), i18n("Typically down for"), i18n("Data lost")};
 }
 
 IncidentCells incident_cells(const Localiser& i18n, const Incident& row) {
@@ -198,21 +223,15 @@ IncidentCells incident_cells(const Localiser& i18n, const Incident& row) {
           incident_loss_text(i18n, row)};
 }
 
-std::vector<std::string> aligned_incident_lines(const std::vector<IncidentCells>& rows) {
-  std::vector<std::string> lines(rows.size());
-  for (std::size_t column = 0, width = 0; column < IncidentCells().size(); ++column) {
-    for (std::size_t i = 0; i < lines.size(); ++i)
-      lines[i] = pad_right(lines[i], width) + rows[i][column];
-    for (const std::string& line : lines) width = std::max(width, display_width(line) + 2);
-  }
-  return lines;
-}
-
-std::vector<std::string> incident_table_lines(const Localiser& i18n,
-                                              const std::vector<Incident>& rows) {
-  std::vector<IncidentCells> cells{incident_headings(i18n)};
-  for (const Incident& row : rows) cells.push_back(incident_cells(i18n, row));
-  return aligned_incident_lines(cells);
+Table incident_table(const Localiser& i18n, const std::vector<IncidentCells>& rows) {
+  Table table;
+  for (const std::string& title : incident_headings(i18n))
+    table.columns.push_back({title, Table::Align::left});
+  const bool loses_data =
+      std::ranges::any_of(rows, [&](const auto& row) { return row.back() != i18n("none"); });
+  for (const IncidentCells& row : rows)
+    table.rows.push_back({{row.begin(), row.end() - (loses_data ? 0 : 1)}});
+  return table;
 }
 
 std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Estimates& estimates,
@@ -241,7 +260,7 @@ std::vector<NotableIncident> notable_incidents(const Localiser& i18n, const Esti
                          }) > 1;
   std::vector<NotableIncident> notable;
   for (const SharedIncident& i : first_n(all, max_count)) {
-    notable.push_back({i.worst, incident_cells(i18n, *i.worst), notable.size(),
+    notable.push_back({i.worst, incident_cells(i18n, *i.worst),
                        i.is_named_by_verdict || misses_some_objective(*i.worst)});
     if (i.longest->outage_s.bad > 0)
       notable.back().cells[2] = incident_outage_text(i18n, *i.longest);

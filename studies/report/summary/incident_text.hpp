@@ -3,28 +3,26 @@
 
 #include <array>
 
-#include "studies/report/format/localiser.hpp"
+#include "studies/report/page/page.hpp"
 #include "studies/simulation/estimate/estimates.hpp"
 
 namespace nines::report {
 
-/// Returns "site fire", "active db-* crash" or "2 × disk-* dead".
+/// Returns "site fire", "active db-* crash" or "lb hardware failure".
 std::string incident_label(const Localiser& i18n, const Incident& incident);
+/// Returns the name in JSON, which has only the names of the topology: "lb hardware".
+std::string incident_name(const Incident& incident);
 
 /// The event, how often it comes, the outage and the lost data.
 using IncidentCells = std::array<std::string, 4>;
 IncidentCells incident_headings(const Localiser& i18n);
 IncidentCells incident_cells(const Localiser& i18n, const Incident& incident);
-/// Returns a line for each row, in aligned columns.
-std::vector<std::string> aligned_incident_lines(const std::vector<IncidentCells>& rows);
-/// Returns a heading, and a line for each incident.
-std::vector<std::string> incident_table_lines(const Localiser& i18n,
-                                              const std::vector<Incident>& rows);
+/// Leaves out the column of lost data if no row loses any.
+Table incident_table(const Localiser& i18n, const std::vector<IncidentCells>& rows);
 
 struct NotableIncident {
   const Incident* incident = nullptr;
   IncidentCells cells = {};  ///< they name the service if the incident spares others
-  std::size_t priority = 0;  ///< 0 for the one that matters most
   bool misses_objective = false;
 };
 /// Returns the few incidents that matter, worst first: the worst of all, those that verdicts name,

@@ -1,14 +1,12 @@
-// The summary lines that only some models have: reliability without repair, stockouts of spare
-// parts, and the exact solution.
+// The summary lines that only some models have: reliability without repair, and stockouts of
+// spare parts.
 #include <algorithm>
 #include <array>
 #include <cmath>
 
-#include "engine/base/text.hpp"
 #include "models/mechanisms/operators/crew.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
-#include "topologies/language/unit_spelling.hpp"
 
 namespace nines::report {
 namespace {
@@ -56,30 +54,12 @@ bool has_pauses(const ServiceEstimates& s) {
   return s.single_failures && !s.single_failures->self_recovering_outages.empty();
 }
 
-/// A steady state that is far from the runs does not answer their question.
-bool is_near_steady_state(const ServiceEstimates& s, const ExactService& exact) {
-  return exact.unavailability <= 1.1 * s.unavailability.high &&
-         exact.unavailability >= 0.9 * s.unavailability.low;
-}
-
-std::string exact_figures_text(const SummaryContext& context, const ServiceEstimates& s,
-                               const ExactService& exact) {
-  const Localiser& i18n = context.i18n;
-  const auto percent = [&](double lost) {
-    return i18n("{} %", format_availability_digits({lost, lost, lost}));
-  };
-  std::vector<std::string> figures;
-  if (exact.horizon) {
-    figures.push_back(i18n("reliability {}", percent(exact.horizon->outage_probability)));
-  } else if (is_near_steady_state(s, exact) &&
-             !is_negligible_unavailability(exact.unavailability)) {
-    figures.push_back(i18n("long-run availability {}", percent(exact.unavailability)));
-  }
-  const double first_s = exact.mean_time_to_first_outage_s.value_or(kNever);
-  if (std::isfinite(first_s) && !lacks_mission_time(context) &&
-      context.top_level_services.size() == 1)
-    figures.push_back(i18n("first outage after {} on average", life_text(i18n, first_s)));
-  return join(figures, ", ");
+std::optional<double> exact_first_outage_s(const SummaryContext& context,
+                                           const ServiceEstimates& s) {
+  const ExactService* const exact = context.exact_of(s);
+  if (exact == nullptr || lacks_mission_time(context)) return std::nullopt;
+  const double mean_s = exact->mean_time_to_first_outage_s.value_or(kNever);
+  return std::isfinite(mean_s) ? std::optional(mean_s) : std::nullopt;
 }
 
 }  // namespace
@@ -92,16 +72,28 @@ KeyFigure reliability_figure(const SummaryContext& context, const ServiceEstimat
   const Localiser& i18n = context.i18n;
   const auto [value, low, high] = percent_digits(s.no_outage_probability);
   KeyFigure figure{.title = i18n("Reliability"), .value = value, .unit = "%"};
-  figure.notes = {with_level(context, i18n("{} to {}", low, i18n("{} %", high))),
-                  lacks_mission_time(context) && context.report.has_one_year_runs()
-                      ? i18n("probability of no outage in the mission")
-                      : i18n("probability of no outage in {}", mission_time_text(context))};
+  const bool is_exact = context.exact_of(s) != nullptr && context.exact_of(s)->horizon;
+  figure.notes = {
+      is_exact ? i18n("exact") : with_level(context, i18n("{} to {}", low, i18n("{} %", high))),
+      lacks_mission_time(context) && context.report.has_one_year_runs()
+          ? i18n("probability of no outage in the mission")
+          : i18n("probability of no outage in {}", mission_time_text(context))};
   return figure;
 }
 
 KeyFigure mean_life_figure(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   KeyFigure figure{.title = has_pauses(s) ? i18n("First outage") : i18n("Mean life")};
+  if (const std::optional<double> exact_s = exact_first_outage_s(context, s)) {
+    figure.value = life_text(i18n, *exact_s);
+    figure.notes = {i18n("exact")};
+    if (s.time_to_first_outage_s) {
+      const double median_h = s.first_outage_quantiles_s->p50.value / 3600.0;
+      figure.notes.push_back(
+          i18n("median {}", i18n("{} h", format_two_significant_digits(median_h))));
+    }
+    return figure;
+  }
   if (!s.time_to_first_outage_s || lacks_mission_time(context)) {
     figure.value = i18n("Not estimated");
     figure.is_number = false;
@@ -138,8 +130,8 @@ SummaryLines reliability_lines(const SummaryContext& context, const ServiceEstim
   const Estimate failure =
       map_decreasing(s.no_outage_probability, [](double r) { return 1.0 - r; });
   if (failure.value > 0 && failure.value < 0.999) {
-    const std::string digits =
-        format_percent_digits(failure.value, 5.0 * (failure.high - failure.low));
+    const std::string digits = format_percent_digits(
+        failure.value, std::max(5.0 * (failure.high - failure.low), 0.002 * failure.value));
     lines.front().text += context.i18n("; {} % fail", digits);
   }
   return lines;
@@ -170,27 +162,11 @@ SummaryLines spare_stock_lines(const SummaryContext& context, const ServiceEstim
   return {{i18n("Spares"), text}};
 }
 
-SummaryLines exact_solution_lines(const SummaryContext& context) {
-  constexpr std::size_t kMaxServices = 3;
-  const ExactSolution* const exact = context.options.quick_solution;
-  if (exact == nullptr) return {};
+SummaryLines first_outage_lines(const SummaryContext& context, const ServiceEstimates& s) {
+  const std::optional<double> mean_s = exact_first_outage_s(context, s);
+  if (!mean_s || s.is_never_repaired || context.is_brief()) return {};
   const Localiser& i18n = context.i18n;
-  const std::size_t service_count = context.top_level_services.size();
-  std::vector<std::string> parts;
-  bool needs_horizon = false;
-  for (const ServiceEstimates* const s : context.top_level_services) {
-    const ExactService& x = *std::ranges::find(exact->services, s->name, &ExactService::name);
-    needs_horizon = needs_horizon || x.horizon || !is_near_steady_state(*s, x);
-    const std::string figures = exact_figures_text(context, *s, x);
-    if (!figures.empty() && service_count <= kMaxServices)
-      parts.push_back(service_count > 1 ? s->name + ": " + figures : figures);
-  }
-  std::string command = "nines solve " + shell_quote_path(context.options.topology_path);
-  if (context.report.uses_exponential_distributions) command += " --memoryless";
-  if (needs_horizon)
-    command += " --horizon " + format_exact_duration(context.report.campaign.horizon_s);
-  parts.push_back(i18n("`{}` is quick here", command));
-  return {{.label = i18n("Exact"), .text = join(parts, "; "), .dispensability = 3}};
+  return {{i18n("First outage"), i18n("after {} on average (exact)", life_text(i18n, *mean_s))}};
 }
 
 }  // namespace nines::report

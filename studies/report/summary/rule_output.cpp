@@ -26,7 +26,6 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
   }
   if (!kept.empty())
     lines.push_back({i18n("Rules"), i18n("met: {}", join(kept, "; ")), Tone::good});
-  for (SummaryLine& line : lines) line.is_also_in_details = true;
   return lines;
 }
 

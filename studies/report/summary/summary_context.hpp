@@ -1,6 +1,7 @@
 // The internal declarations that the source files of the run summary share.
 #pragma once
 
+#include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
 #include "studies/simulation/estimate/estimates.hpp"
@@ -16,13 +17,16 @@ struct SummaryContext {
   std::vector<const ServiceEstimates*> top_level_services = {};  ///< least available first
 
   bool is_for_terminal() const { return options.medium == Medium::terminal; }
+  bool is_brief() const { return options.length == SummaryLength::brief; }
   bool is_import() const { return options.import_summary.has_value(); }
   /// True if the reader has a topology file and a terminal, so that advice may name keys.
   bool may_name_keys() const { return is_for_terminal() && !is_import(); }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
   std::string with_per_year_or_run_suffix(const std::string& amount) const {
-    return estimates.rate_basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);
+    return per_period_text(i18n, estimates.rate_basis, amount);
   }
+  /// Returns null unless the figures of `service` are from the exact solution.
+  const ExactService* exact_of(const ServiceEstimates& service) const;
   const ServiceUncertainty* input_uncertainty_of(const ServiceEstimates& service) const;
 };
 
@@ -43,9 +47,8 @@ std::vector<const TopologyGroup*> groups_of_service(const Topology& topology,
 SummaryContext make_summary_context(const RunReportData& report, const SummaryOptions& options);
 
 // Defined in verdicts.cpp.
+/// Returns the verdict on all objectives and rules together, then that on each.
 SummaryLines verdict_lines(const SummaryContext& context);
-/// Returns a line without a label for each objective of one of several services, worst first.
-SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceEstimates& service);
 
 /// Returns the service's own objectives and the topology-wide ones.
 std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext& context,
@@ -59,10 +62,12 @@ inline bool is_same_in_every_run(const Estimate& e) { return e.high - e.low < 1e
 std::string mean_downtime_text(const Localiser& i18n, const Estimate& downtime_s);
 /// Returns "data lost for good once in 43 years, …". It names the service if there are several.
 std::string permanent_loss_sentence(const SummaryContext& context, const ServiceEstimates& service);
-/// Returns the lines on availability, downtime, lost writes, causes and cost of the only service.
-SummaryLines single_service_lines(const SummaryContext& context);
-/// Returns the same results, and the verdicts, for each of several services.
-SummaryLines per_service_lines(const SummaryContext& context);
+/// Returns a row for each of several services, least available first; no rows for only one.
+Table services_table(const SummaryContext& context);
+/// Returns the lines on availability, downtime, lost writes and cost that the table lacks.
+SummaryLines figure_lines(const SummaryContext& context);
+/// Returns those of them that limit what the downtime of the only service means.
+SummaryLines downtime_limit_lines(const SummaryContext& context);
 
 // Defined in years.cpp.
 /// Returns " (the lifetime, as parts age)"; "" unless the runs are longer for such a reason.
@@ -79,8 +84,8 @@ KeyFigure mean_life_figure(const SummaryContext& context, const ServiceEstimates
 SummaryLines reliability_lines(const SummaryContext& context, const ServiceEstimates& service);
 /// Says how often the spares run out; nothing if they are unlimited.
 SummaryLines spare_stock_lines(const SummaryContext& context, const ServiceEstimates& service);
-/// Gives the main figures of `SummaryOptions::quick_solution`, and the command for the rest.
-SummaryLines exact_solution_lines(const SummaryContext& context);
+/// Gives the exact mean time to the first outage of a service that is repaired, if it is known.
+SummaryLines first_outage_lines(const SummaryContext& context, const ServiceEstimates& service);
 
 // Defined in causes.cpp.
 void add_share_to_sum(Estimate& sum, const Estimate& share);
@@ -97,8 +102,10 @@ std::vector<LabelledDowntimeCause> downtime_by_trigger(const SummaryContext& con
 /// Returns the downtime by failure mode alone, or by kind of planned work.
 std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& context,
                                                         const ServiceEstimates& service);
-/// Formats `downtime_causes` as one line. Returns "" if nothing failed in any run.
-std::string causes_text(const SummaryContext& context, const ServiceEstimates& service);
+/// Returns the `downtime_causes` that matter, with their downtime if that means anything, and then
+/// the rest as one.
+std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,
+                                                  const ServiceEstimates& service);
 
 // Defined in caveats.cpp.
 std::string describe_modelled_events(const SummaryContext& context);
@@ -106,8 +113,6 @@ std::string describe_modelled_events(const SummaryContext& context);
 std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& estimates);
 SummaryLines assumed_lines(const SummaryContext& context);
 SummaryLines warning_lines(const SummaryContext& context);
-/// Leaves out the risks that nearly every topology omits, such as human error.
-std::vector<std::string> particular_unmodelled_risks(const SummaryContext& context);
 SummaryLines unmodelled_risk_lines(const SummaryContext& context);
 SummaryLines input_quality_lines(const SummaryContext& context);
 

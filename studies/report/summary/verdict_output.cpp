@@ -170,27 +170,34 @@ std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& o)
                            format_two_significant_digits(used), size);
 }
 
+std::string objective_and_service_label(const Localiser& i18n, const ObjectiveEstimate& o) {
+  const bool names_service = !o.subject.empty() && o.kind != ObjectiveKind::experiments;
+  const std::string label = objective_label(i18n, o);
+  return names_service ? i18n("{} ({})", label, o.subject) : label;
+}
+
+std::string rule_verdict_text(const Localiser& i18n, const RuleVerdict& rule) {
+  return !rule.is_met       ? i18n("MISSED: {}", i18n(rule.finding))
+         : rule.is_withheld ? i18n("NOT SHOWN: {}", i18n(rule.finding))
+                            : i18n("met");
+}
+
 SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment) {
   SummaryLines lines;
   for (const ObjectiveEstimate* const o : unmet_objectives(assessment)) {
-    const bool names_service = !o->subject.empty() && o->kind != ObjectiveKind::experiments;
-    const std::string label = objective_label(i18n, *o);
     const bool is_of_several =
         o->subject.empty() && std::ranges::any_of(assessment.objectives, [&](const auto& own) {
           return own.kind == o->kind && !own.subject.empty();
         });
     const std::string text = verdict_text(i18n, assessment, *o) + error_budget_note(i18n, *o);
-    lines.push_back({names_service ? i18n("{} ({})", label, o->subject) : label,
+    lines.push_back({objective_and_service_label(i18n, *o),
                      is_of_several ? i18n("for all services together: ") + text
                                    : text + main_cause_note(i18n, assessment, *o),
                      tone_of(verdict_of(*o))});
   }
   for (const RuleVerdict& rule : assessment.rules) {
-    if (!rule.is_met)
-      lines.push_back({i18n(rule.name), i18n("MISSED: {}", i18n(rule.finding)), Tone::bad});
-    if (rule.is_withheld) {
-      lines.push_back({i18n(rule.name), i18n("NOT SHOWN: {}", i18n(rule.finding)), Tone::warning});
-    }
+    if (const Verdict verdict = verdict_for(rule.reason()); verdict != Verdict::met)
+      lines.push_back({i18n(rule.name), rule_verdict_text(i18n, rule), tone_of(verdict)});
   }
   return lines;
 }

@@ -16,6 +16,11 @@ std::string verdict_text(const Localiser& i18n, const Assessment& assessment,
 /// Returns "; uses 88 % of the error budget (53 min)", or "" unless the objective is an SLO.
 std::string error_budget_note(const Localiser& i18n, const ObjectiveEstimate& objective);
 
+/// Returns "RTO 1 h", or "RTO 1 h (shop)" for the objective of one of several services.
+std::string objective_and_service_label(const Localiser& i18n, const ObjectiveEstimate& objective);
+/// Returns "met", or "MISSED" or "NOT SHOWN" with the finding.
+std::string rule_verdict_text(const Localiser& i18n, const RuleVerdict& rule);
+
 /// Returns a line for each objective and rule that is not met, with its figure and main cause.
 SummaryLines unmet_lines(const Localiser& i18n, const Assessment& assessment);
 /// Returns the line that says what to write to accept those, or none.

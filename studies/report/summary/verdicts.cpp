@@ -78,25 +78,35 @@ SummaryLines services_by_verdict_lines(const SummaryContext& context) {
   add(Verdict::not_shown, "NOT SHOWN for {}");
   add(Verdict::met, "met by {}");
   if (parts.empty()) return {};
-  return {{.label = context.i18n("Objectives"),
-           .text = join(parts, "; "),
-           .tone = worst,
-           .dispensability = 1}};
+  return {{context.i18n("Objectives"), join(parts, "; "), worst}};
+}
+
+/// Returns the verdicts of single services, worst first. A brief summary has only the unmet ones.
+SummaryLines service_verdict_lines(const SummaryContext& context) {
+  SummaryLines lines;
+  for (const ServiceEstimates* const service : context.top_level_services) {
+    for (const ObjectiveEstimate& o : context.estimates.objectives) {
+      if (!is_per_service_objective(o) || o.subject != service->name ||
+          (context.is_brief() && verdict_of(o) == Verdict::met))
+        continue;
+      lines.push_back(objective_line(context, o));
+      lines.back().text.insert(0, service->name + ": ");
+    }
+  }
+  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
+  lines.resize(std::min(lines.size(), context.is_brief() ? 3UZ : 24UZ));
+  return lines;
+}
+
+SummaryLine overall_verdict_line(const Localiser& i18n, Verdict verdict) {
+  return {i18n("Objectives"),
+          verdict == Verdict::met      ? i18n("all are met")
+          : verdict == Verdict::missed ? i18n("not all are met")
+                                       : i18n("not all are shown to be met"),
+          tone_of(verdict)};
 }
 
 }  // namespace
-
-SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceEstimates& service) {
-  SummaryLines lines;
-  for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (!is_per_service_objective(o) || o.subject != service.name) continue;
-    const SummaryLine line = objective_line(context, o);
-    lines.push_back({{}, line.label + ": " + line.text, line.tone});
-    lines.back().dispensability = line.tone == Tone::good ? 8 : line.tone == Tone::bad ? 0 : 1;
-  }
-  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
-  return lines;
-}
 
 std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext& context,
                                                             const ServiceEstimates& service) {
@@ -116,6 +126,8 @@ SummaryLines verdict_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const bool is_single_service = context.top_level_services.size() == 1;
   SummaryLines lines = is_single_service ? SummaryLines{} : services_by_verdict_lines(context);
+  const bool has_overview = !lines.empty();
+  if (has_overview) append(lines, service_verdict_lines(context));
   const std::vector<const ObjectiveEstimate*> unmet = unmet_objectives(context.estimates);
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
     const bool has_service_version = has_per_service_version(context, o);
@@ -126,14 +138,12 @@ SummaryLines verdict_lines(const SummaryContext& context) {
     lines.push_back(std::move(line));
   }
   append(lines, rule_lines(i18n, context.report.estimates.rules));
-  if (context.may_name_keys()) append(lines, acceptance_lines(i18n, context.report.estimates));
-  if (lines.empty() && !context.is_import()) {
+  if (lines.size() > 1 && !has_overview)
+    lines.insert(lines.begin(), overall_verdict_line(i18n, verdict_of(context.report.estimates)));
+  if (lines.empty() && context.may_name_keys() && !context.is_brief()) {
     lines.push_back(
         {i18n("Objectives"),
-         context.is_for_terminal()
-             ? i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")
-             : i18n("none")});
-    lines.back().place = TerminalPlace::details;
+         i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")});
   }
   return lines;
 }

@@ -1,4 +1,4 @@
-#include "studies/report/study/pull_request.hpp"
+#include "studies/report/study/regression_check.hpp"
 
 #include <algorithm>
 
@@ -7,9 +7,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "studies/report/format/objective_label.hpp"
-#include "studies/report/review/import_summary.hpp"
-#include "studies/report/study/incident_changes.hpp"
-#include "studies/report/study/study_output.hpp"
+#include "studies/report/study/design_table.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
@@ -18,85 +16,14 @@
 namespace nines::report {
 namespace {
 
-constexpr std::size_t kMaxCommentRows = 60;  // GitHub limits a comment to 65,536 characters
-
-std::string measure_label_markdown(const DesignDifference& d, const RateReportingPeriod& basis) {
-  return DesignDifferenceFormatter(basis).measure_name(d.measure) +
+std::string measure_of_service_text(const DesignDifference& d, const RateReportingPeriod& basis) {
+  return DifferenceFormatter(Localiser(Language::english), basis).measure_name(d.measure) +
          (d.service.empty() ? "" : " of " + markdown_code_span(d.service));
 }
 
 std::string before_and_after_text(const DesignDifference& d, const RateReportingPeriod& basis) {
-  return DesignDifferenceFormatter(basis).absolute_value_text(d.measure, d.baseline.value) + " → " +
-         DesignDifferenceFormatter(basis).absolute_value_text(d.measure, d.alternative.value);
-}
-
-/// Returns a bold line on the service whose downtime changes most, preferring significant changes.
-std::string headline_markdown(const ComparedDesign& design) {
-  const DesignDifference* largest = nullptr;
-  const auto magnitude = [](const DesignDifference& d) {
-    return std::pair(d.is_significant(), std::fabs(d.difference.value));
-  };
-  for (const DesignDifference& d : design.differences) {
-    if (d.measure == ComparedMeasure::unavailability && d.is_of_whole_service() &&
-        (largest == nullptr || magnitude(d) > magnitude(*largest)))
-      largest = &d;
-  }
-  if (largest == nullptr) return {};
-  const auto nines = [](const Estimate& u) {
-    return u.value > 0 ? format_nines(-std::log10(u.value)) : std::string("no outage seen");
-  };
-  const RateReportingPeriod& basis = design.estimates.rate_basis;
-  return fmt::format("**Downtime of {}: {} {}** ({} → {} nines){}\n\n",
-                     markdown_code_span(largest->service), before_and_after_text(*largest, basis),
-                     basis.label(), nines(largest->baseline), nines(largest->alternative),
-                     largest->is_significant() ? permanent_loss_remark(design, *largest)
-                                               : "; no significant difference");
-}
-
-/// With two pods of everything there is hardly any downtime, so an import leads with failed
-/// requests.
-std::string headline_and_causes_markdown(const ComparedDesign& baseline,
-                                         const ComparedDesign& design, const DesignOrigin& origin) {
-  if (!origin.difference) return headline_markdown(design);
-  const auto headline = failed_requests_headline(baseline, design);
-  return (headline ? fmt::format("**{}**{}\n\n", headline->change, headline->remarks)
-                   : headline_markdown(design)) +
-         config_difference_markdown(*origin.difference);
-}
-
-std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign& design,
-                           double confidence) {
-  const RateReportingPeriod& basis = design.estimates.rate_basis;
-  const DesignDifferenceFormatter formatter(basis);
-  std::vector<const DesignDifference*> rows;
-  for (const DesignDifference& d : design.differences) {
-    if (d.is_of_whole_service()) rows.push_back(&d);
-  }
-  if (rows.size() > kMaxCommentRows) {
-    std::stable_partition(rows.begin(), rows.end(),
-                          [](const DesignDifference* d) { return d->is_significant(); });
-  }
-  std::string out = fmt::format(
-      "| measure | {} | {} | difference ({:.4g} % confidence interval) |\n"
-      "|---|--:|--:|---|\n",
-      markdown_code_span(baseline.name), markdown_code_span(design.name), 100.0 * confidence);
-  for (const DesignDifference* const d : first_n(rows, kMaxCommentRows)) {
-    const bool is_same = d->baseline.value == d->alternative.value;
-    out += fmt::format(
-        "| {} | {} | {} | {} |\n", measure_label_markdown(*d, basis),
-        formatter.absolute_value_text(d->measure, d->baseline.value),
-        formatter.absolute_value_text(d->measure, d->alternative.value),
-        is_same
-            ? (may_lack_rare_causes(baseline.estimates) || may_lack_rare_causes(design.estimates)
-                   ? "none seen"
-                   : "none")
-            : fmt::format("{} ({}){}", formatter.signed_value_text(d->measure, d->difference.value),
-                          formatter.interval_text(d->measure, d->difference),
-                          d->is_significant() ? "" : ", not significant"));
-  }
-  if (rows.size() > kMaxCommentRows)
-    out += fmt::format("\nRows not shown: {}.\n", rows.size() - kMaxCommentRows);
-  return out + "\n";
+  const DifferenceFormatter formatter(Localiser(Language::english), basis);
+  return formatter.value(d.measure, d.baseline) + " → " + formatter.value(d.measure, d.alternative);
 }
 
 /// Returns the objectives and rules with a worse verdict than in the baseline. Those that more runs
@@ -158,10 +85,9 @@ std::vector<CheckFinding> find_gains_from_omitted_keys(const ComparedDesign& bas
       continue;
     found.push_back(
         {regression_name(d),
-         fmt::format(
-             "with typical values, {} is worse in {}: {}", markdown_code_span(design.name),
-             measure_label_markdown(d, design.estimates.rate_basis),
-             escape_markdown(assumed_text(Localiser(Language::english), design.estimates)))});
+         fmt::format("with typical values, {} is worse in {}: {}", markdown_code_span(design.name),
+                     measure_of_service_text(d, design.estimates.rate_basis),
+                     assumed_text(Localiser(Language::english), design.estimates))});
   }
   if (has_gain) append(found, origin.omitted_keys);
   return found;
@@ -185,7 +111,7 @@ std::vector<CheckFinding> find_regressions(const ComparedDesign& baseline,
   for (const DesignDifference& d : design.differences) {
     if (judge_regression(d, tolerance) != RegressionVerdict::worse) continue;
     found.push_back({regression_name(d),
-                     fmt::format("{} is worse in {}: {}", name, measure_label_markdown(d, basis),
+                     fmt::format("{} is worse in {}: {}", name, measure_of_service_text(d, basis),
                                  before_and_after_text(d, basis))});
   }
   const Localiser english(Language::english);
@@ -211,15 +137,16 @@ std::vector<CheckFinding> find_undecided_regressions(const ComparedDesign& basel
   std::vector<CheckFinding> found =
       find_worse_verdicts(baseline, design, RegressionVerdict::undecided);
   const RateReportingPeriod& basis = design.estimates.rate_basis;
+  const DifferenceFormatter formatter(Localiser(Language::english), basis);
   for (const DesignDifference& d : design.differences) {
     if (judge_regression(d, tolerance) == RegressionVerdict::undecided) {
       found.push_back(
           {regression_name(d),
            fmt::format("{} may be worse in {}: {}; undecided after {}, with a difference of {}",
-                       markdown_code_span(design.name), measure_label_markdown(d, basis),
+                       markdown_code_span(design.name), measure_of_service_text(d, basis),
                        before_and_after_text(d, basis),
                        format_count(design.outcome.summary.runs, "run"),
-                       DesignDifferenceFormatter(basis).interval_text(d.measure, d.difference))});
+                       formatter.difference(d.measure, d.difference).note)});
     }
   }
   return found;
@@ -256,67 +183,6 @@ CheckOutcome judge_comparison(const Comparison& comparison,
        ++i)
     add(find_undecided_regressions(designs[0], designs[i], tolerance), origins[i], outcome.doubts);
   return outcome;
-}
-
-std::string comparison_markdown(const Comparison& comparison,
-                                const std::vector<SkippedInvalidDesign>& skipped,
-                                const DesignOrigins& origins, const Campaign& campaign,
-                                std::optional<double> tolerance) {
-  const ComparedDesign& baseline = comparison.designs.front();
-  std::string out;
-  for (std::size_t i = 1; i < comparison.designs.size(); ++i) {
-    const ComparedDesign& design = comparison.designs[i];
-    out += fmt::format("### nines: {} against {}\n\n", markdown_code_span(design.name),
-                       markdown_code_span(baseline.name));
-    out += headline_and_causes_markdown(baseline, design, origins[i]);
-    out += table_markdown(baseline, design, campaign.confidence);
-  }
-  out += incident_changes_markdown(comparison);
-  for (const ComparedDesign& design : comparison.designs) {
-    const std::string assumed = assumed_text(Localiser(Language::english), design.estimates);
-    if (assumed.empty()) continue;
-    out += fmt::format("**Assumed** in {}: {}.\n\n", markdown_code_span(design.name),
-                       escape_markdown(assumed));
-  }
-  const auto [regressions, doubts, accepted] =
-      judge_comparison(comparison, skipped, origins, tolerance.value_or(kNever));
-  for (const CheckFinding& finding : first_n(accepted, kMaxCommentRows))
-    out += fmt::format("**Accepted**: {}.\n\n", finding.text);
-  std::vector<std::string> sentences = regressions.empty() ? doubts : regressions;
-  for (const std::string& finding : finding_sentences(origins, CheckFinding::Harm::possible))
-    sentences.push_back(escape_markdown(finding));
-  const bool has_floor =
-      std::ranges::any_of(comparison.designs.back().differences, [](const auto& d) {
-        return d.measure == ComparedMeasure::unavailability && d.negligible_growth > 0;
-      });
-  if (tolerance && sentences.empty()) {
-    out += fmt::format(
-        "**Check passed**: no {}statistically significant regression of more than {:.4g} %{}.\n\n",
-        accepted.empty() ? "" : "other ", 100.0 * *tolerance,
-        has_floor ? " and a minute a year" : "");
-  } else if (tolerance) {
-    out += fmt::format("**Check {}** (allowed: {:.4g} % worse):\n\n",
-                       regressions.empty() ? "needs a decision" : "failed", 100.0 * *tolerance);
-  }
-  for (const std::string& sentence : first_n(sentences, kMaxCommentRows))
-    out += "- " + sentence + "\n";
-  if (!sentences.empty()) out += "\n";
-  if (std::ranges::any_of(comparison.designs, may_lack_rare_causes, &ComparedDesign::estimates)) {
-    out +=
-        "The runs may have missed rare outages or losses, so the confidence intervals may be too "
-        "narrow.\n\n";
-  }
-  if (was_stopped_early(comparison)) out += "**Interrupted**: partial result.\n\n";
-  const ImportSummary* const summary = latest_import_summary(origins);
-  return out + fmt::format(
-                   "<details><summary>{} of {}, seed {}{}</summary>\n\n{}"
-                   "Confidence intervals cover simulation error only; all inputs are treated as "
-                   "exact. `nines sources FILE` lists them.\n\n"
-                   "</details>\n",
-                   format_count(baseline.outcome.summary.runs, "run"),
-                   format_period(campaign.horizon_s), campaign.seed,
-                   summary == nullptr ? "" : "; what was read and assumed",
-                   summary == nullptr ? "" : import_summary_markdown(*summary));
 }
 
 }  // namespace nines::report

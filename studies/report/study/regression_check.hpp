@@ -1,11 +1,10 @@
-// Reports a comparison of designs on a pull request: a regression check and a Markdown summary.
+// Decides whether a comparison of designs passes `--check`.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "studies/report/study/study_output.hpp"
+#include "studies/report/study/config_comparison.hpp"
 
 namespace nines::report {
 
@@ -23,11 +22,5 @@ struct CheckOutcome {
 CheckOutcome judge_comparison(const Comparison& comparison,
                               const std::vector<SkippedInvalidDesign>& skipped,
                               const DesignOrigins& origins, double tolerance);
-
-/// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.
-std::string comparison_markdown(const Comparison& comparison,
-                                const std::vector<SkippedInvalidDesign>& skipped,
-                                const DesignOrigins& origins, const Campaign& campaign,
-                                std::optional<double> tolerance);
 
 }  // namespace nines::report

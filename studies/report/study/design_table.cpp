@@ -1,0 +1,201 @@
+#include "studies/report/study/design_table.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+
+#include "engine/base/lists.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/text.hpp"
+#include "studies/report/summary/findings.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
+
+namespace nines::report {
+namespace {
+
+/// Gives a third digit only if the confidence interval is within 1 %.
+std::string count_within(double count, const Estimate& range) {
+  return range.high - range.low < 0.02 * std::fabs(range.value)
+             ? format_number(count)
+             : format_two_significant_digits(count);
+}
+
+bool may_lack_losses(const Estimates& design) {
+  return std::ranges::any_of(design.groups, [](const GroupEstimates& group) {
+    return !sampling_warnings_of(group).empty();
+  });
+}
+
+std::string write_latency_text(const Localiser& i18n, const Estimates& design,
+                               const ServiceEstimates& service) {
+  if (!service.request_availability) return {};
+  return i18n.duration(write_latency_s(design, service.name).value_or(Estimate{0, 0, 0}).value);
+}
+
+std::string nines_cell_text(const Localiser& i18n, const ServiceEstimates& service) {
+  const Estimate& nines = service.nines;
+  if (std::isinf(nines.low)) return i18n("never down");
+  if (service.no_downtime_seen) return fmt::format("≥ {:.2f}", std::min(kMaxNines, nines.low));
+  return format_nines(nines.value);
+}
+
+}  // namespace
+
+DesignColumns::DesignColumns(const Localiser& i18n, const EstimatesOfDesigns& designs)
+    : i18n_(i18n), basis_(designs.front()->rate_basis) {
+  std::map<std::string, std::string> latency_by_service;
+  for (const Estimates* const design : designs) {
+    has_lost_writes_ |= total_lost_writes(*design).has_value();
+    if (design->costs) currency_ = design->costs->currency;
+    for (const ServiceEstimates& service : design->services) {
+      if (service.parent_service_index) continue;
+      const std::string latency = write_latency_text(i18n, *design, service);
+      const std::string& first = latency_by_service.emplace(service.name, latency).first->second;
+      differs_in_latency_ |= first != latency;
+    }
+  }
+}
+
+std::vector<Table::Column> DesignColumns::titles() const {
+  using enum ComparedMeasure;
+  const DifferenceFormatter formatter(i18n_, basis_);
+  std::vector<Table::Column> titles{{i18n_("nines")},
+                                    {formatter.measure_name(unavailability)},
+                                    {formatter.measure_name(outages_per_year)}};
+  if (has_lost_writes_) titles.push_back({formatter.measure_name(lost_writes_per_year)});
+  if (differs_in_latency_) titles.push_back({i18n_("write latency")});
+  if (!currency_.empty()) titles.push_back({per_period_text(i18n_, basis_, currency_)});
+  return titles;
+}
+
+std::vector<Text> DesignColumns::cells(const Estimates& design,
+                                       const ServiceEstimates& service) const {
+  using enum ComparedMeasure;
+  const DifferenceFormatter formatter(i18n_, basis_);
+  const auto mark = [](bool is_undersampled) { return is_undersampled ? kUndersampledMark : ""; };
+  const Estimate downtime_s = scaled(service.downtime_per_year_s, basis_.period_years());
+  const bool may_lack_outages = may_underestimate_downtime(service);
+  std::vector<Text> cells{
+      nines_cell_text(i18n_, service),
+      {i18n_.duration_within(downtime_s.value, downtime_s.low, downtime_s.high) +
+           mark(may_lack_outages),
+       Tone::plain,
+       downtime_s.low < downtime_s.high ? i18n_.duration_range(downtime_s.low, downtime_s.high)
+                                        : ""},
+      formatter.value(outages_per_year, service.outages_per_year)};
+  if (has_lost_writes_) {
+    const Estimate writes = total_lost_writes(design).value_or(Estimate{0, 0, 0});
+    cells.emplace_back(formatter.value(lost_writes_per_year, writes) +
+                       mark(may_lack_losses(design)));
+  }
+  if (differs_in_latency_) cells.emplace_back(write_latency_text(i18n_, design, service));
+  if (const std::optional<CostEstimates>& costs = design.costs) {
+    const bool prices_losses = costs->lost_writes.high > 0 || costs->data_losses;
+    cells.emplace_back(formatter.value(cost_per_year, costs->total) +
+                       mark((prices_losses && may_lack_losses(design)) ||
+                            (costs->downtime.high > 0 && may_lack_outages)));
+  }
+  return cells;
+}
+
+LabelledLines undersampling_lines(const Localiser& i18n, const EstimatesOfDesigns& designs) {
+  constexpr std::size_t kMaxCausesNamed = 3;
+  bool is_any_marked = false;
+  std::vector<std::string> causes;
+  LabelledLines lines{{i18n("Warning"),
+                       {i18n("! means that rare outages or losses may be missing, so the "
+                             "confidence interval may be too narrow; simulate more runs"),
+                        Tone::warning}}};
+  const auto add = [&](const SamplingWarning& warning, const char* pattern) {
+    is_any_marked = true;
+    const std::string cause = i18n(
+        pattern, format_outage_cause(warning.causes, [&](const char* term) { return i18n(term); }));
+    if (warning.reason == SamplingWarning::Reason::check_skipped || contains(causes, cause) ||
+        causes.size() == kMaxCausesNamed)
+      return;
+    causes.push_back(cause);
+    const std::string interval = i18n.rough_duration(warning.mean_time_between_occurrences_s);
+    lines.push_back({i18n("Warning"),
+                     {i18n("rarely sampled: {}, once in {}", cause, interval), Tone::warning}});
+  };
+  for (const Estimates* const design : designs) {
+    for (const ServiceEstimates& service : design->services) {
+      if (service.parent_service_index) continue;
+      is_any_marked |= may_underestimate_downtime(service);
+      for (const SamplingWarning& warning : service.warnings) add(warning, "{}");
+    }
+    for (const GroupEstimates& group : design->groups) {
+      for (const SamplingWarning& warning : sampling_warnings_of(group))
+        add(warning, "data loss from {}");
+    }
+  }
+  return is_any_marked ? lines : LabelledLines{};
+}
+
+std::string DifferenceFormatter::measure_name(ComparedMeasure measure) const {
+  constexpr std::array<const char*, kComparedMeasureCount> kNames{
+      "downtime", "outages", "lost writes", "failed requests", "cost"};
+  return per_period_text(i18n_, basis_, i18n_(kNames.at(std::to_underlying(measure))));
+}
+
+std::string DifferenceFormatter::magnitude(ComparedMeasure measure, double value,
+                                           const Estimate& range) const {
+  const double years = basis_.period_years();
+  if (measure == ComparedMeasure::cost_per_year) return format_money(std::fabs(value) * years);
+  if (measure != ComparedMeasure::unavailability)
+    return count_within(std::fabs(value) * years, range);
+  const Estimate range_s = scaled(range, years * kYear_s);
+  const bool is_negative = range.value < 0;
+  return i18n_.duration_within(std::fabs(value) * years * kYear_s,
+                               is_negative ? -range_s.high : range_s.low,
+                               is_negative ? -range_s.low : range_s.high);
+}
+
+std::string DifferenceFormatter::value(ComparedMeasure measure, const Estimate& estimate) const {
+  return magnitude(measure, estimate.value, estimate);
+}
+
+Text DifferenceFormatter::difference(ComparedMeasure measure, const Estimate& difference) const {
+  const auto with_sign = [&](double value) {
+    if (!std::isfinite(value)) return i18n_("no bound");
+    return (value < 0 ? "−" : value > 0 ? "+" : "") + magnitude(measure, value, difference);
+  };
+  const std::string low = with_sign(difference.low);
+  const std::string high = with_sign(difference.high);
+  const bool is_unbounded = !std::isfinite(difference.low) && !std::isfinite(difference.high);
+  return {with_sign(difference.value), Tone::plain,
+          is_unbounded  ? i18n_("no interval")
+          : low == high ? ""
+                        : i18n_("{} to {}", low, high)};
+}
+
+Text DifferenceFormatter::significance(const DesignDifference& d) const {
+  if (d.is_significant()) {
+    return d.difference.value < 0 ? Text(i18n_("significantly less"), Tone::good)
+                                  : Text(i18n_("significantly more"), Tone::bad);
+  }
+  if (d.difference.low == d.difference.high) return i18n_("the same");
+  return d.uses_separate_intervals ? i18n_("no clear difference; more runs may show one")
+                                   : i18n_("not significant");
+}
+
+std::string variance_reduction_text(const Localiser& i18n,
+                                    const std::vector<const DesignDifference*>& differences) {
+  constexpr double kNotableReduction = 1.05;
+  std::vector<double> reductions;
+  for (const DesignDifference* const d : differences) {
+    if (d->measure == ComparedMeasure::unavailability && d->variance_reduction)
+      reductions.push_back(*d->variance_reduction);
+  }
+  std::ranges::sort(reductions);
+  if (reductions.empty() || reductions[reductions.size() / 2] < kNotableReduction) return {};
+  const std::string median = format_two_significant_digits(reductions[reductions.size() / 2]);
+  const std::string lowest = format_two_significant_digits(reductions.front());
+  return i18n(
+      "All designs meet the same random failures. Independent simulations would need {} "
+      "times as many runs for these differences in downtime{}.",
+      median, median == lowest ? "" : i18n(" (median; lowest {})", lowest));
+}
+
+}  // namespace nines::report
