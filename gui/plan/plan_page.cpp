@@ -16,6 +16,7 @@
 #include "gui/style/saved_file.hpp"
 #include "gui/style/style.hpp"
 #include "gui/work/configuration_path.hpp"
+#include "studies/report/json/plan_json.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 #include "topologies/editing/operations/alternatives.hpp"

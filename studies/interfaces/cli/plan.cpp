@@ -19,7 +19,7 @@
 #include "studies/planning/search/search.hpp"
 #include "studies/planning/search/size_ladder.hpp"
 #include "studies/report/format/output.hpp"
-#include "studies/report/purchase/order_list.hpp"
+#include "studies/report/json/plan_json.hpp"
 #include "studies/report/purchase/plan_output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 #include "studies/simulation/run/runner.hpp"

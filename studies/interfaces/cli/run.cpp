@@ -16,7 +16,6 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
-#include "studies/report/json/parts_json.hpp"
 #include "studies/report/json/run_json.hpp"
 #include "studies/report/page/renderers.hpp"
 #include "studies/report/run/backtest_output.hpp"
@@ -360,12 +359,7 @@ void check_report_option(const RunOptions& options) {
 std::string format_result(const RunOptions& options, const report::RunReportData& report,
                           double elapsed_s, const std::optional<Backtest>& backtest) {
   const report::OutputOptions& output = options.output;
-  if (output.json) {
-    if (!backtest) return report::report_json(report);
-    Json json = Json::parse(report::report_json(report));
-    json["history"] = report::backtest_json(*backtest);
-    return json.dump(2) + "\n";
-  }
+  if (output.json) return report::report_json(report, backtest);
   const report::AnsiStyle style(output);
   const std::string history =
       backtest ? "\n" + report::summary_lines_text(

@@ -3,12 +3,13 @@
 #include <cstdio>
 
 #include <fmt/format.h>
-#include "engine/base/json.hpp"
+
 #include "engine/run/simulator.hpp"
 #include "studies/interfaces/cli/input.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/json/trace_json.hpp"
 #include "studies/teaching/playback/playback.hpp"
 #include "topologies/compiling/compile.hpp"
 
@@ -74,9 +75,7 @@ std::string format_trace_message(const TraceLine& line, const report::AnsiStyle&
 
 void print_trace_line(const TraceLine& line, bool as_json, const report::AnsiStyle& style) {
   if (as_json) {
-    Json out{{"t_s", line.t_s}, {"event", line.event_type}, {"name", line.subject}};
-    if (!line.detail.empty()) out["detail"] = line.detail;
-    fmt::print("{}\n", out.dump());
+    fmt::print("{}", report::trace_line_json(line));
   } else if (!line.sentence.empty()) {
     fmt::print("{}  {}\n", style.faint(format_simulated_time(line.t_s)),
                format_trace_message(line, style));

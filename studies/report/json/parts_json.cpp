@@ -1,322 +1,269 @@
 #include "studies/report/json/parts_json.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <set>
-#include "engine/base/lists.hpp"
-#include "studies/report/format/json_fields.hpp"
-#include "studies/report/format/schema_builders.hpp"
+
 #include "studies/report/summary/incident_text.hpp"
 #include "studies/simulation/estimate/objectives.hpp"
 
 namespace nines::report {
 namespace {
 
-Json incident_json(const Incident& row) {
+void add_fill_use(JsonFields json, const Fill::Use& use) {
+  json.add("used", "CPUs or bytes, without copies and parity", use.used);
+  json.add("capacity", "CPUs or usable bytes", use.capacity);
+  json.or_null().add("share", "Used share; null without capacity", use.share());
+  json.or_null().add("fullest_share", "Of the fullest disk of a pool; otherwise `share`",
+                     use.share_of_fullest_disk());
+}
+
+void add_fill_uses(JsonFields json, const Fill::Uses& uses) {
+  json.add("all_working", "With nothing failed", uses.all_working, add_fill_use);
+  json.add("after_worst_failure", "Without `worst_failure`", uses.after_worst_failure,
+           add_fill_use);
+}
+
+void add_incident_event(JsonFields json, const IncidentEvent& event) {
+  json.add("cause", "The disruption, or the first component's failure mode", key_of(event.cause));
+  json.add("components", "The equal components", event.components);
+  json.add("count", "How many of them fail", event.count);
+}
+
+void add_typical_and_bad(JsonFields json, const TypicalAndBad& amount) {
+  json.or_null().add("p50", "Median; null: longer than was simulated", amount.typical);
+  json.or_null().add("p90", "What one occurrence in ten exceeds", amount.bad);
+}
+
+void add_incident(JsonFields json, const Incident& row) {
   constexpr std::array kRoles{"any", "active", "standby", "bad_release"};
-  const auto spread = [](const TypicalAndBad& amount) {
-    return Json{{"p50", amount.typical}, {"p90", amount.bad}};
-  };
-  Json events = Json::array();
-  for (const IncidentEvent& event : row.events) {
-    events.push_back(
-        {{"cause", key_of(event.cause)}, {"components", event.components}, {"count", event.count}});
-  }
-  Json misses = Json::object();
-  for (const auto& [objective, share] : row.miss_shares)
-    misses[key_of(objective)] = estimate_json(share);
-  Json json = {{"label", incident_label(Localiser(Language::english), row)},
-               {"events", events},
-               {"role", kRoles.at(static_cast<std::size_t>(row.role))},
-               {"frequency", estimate_json(row.per_year)},
-               {"outage_s", spread(row.outage_s)},
-               {"recovery_point_s", spread(row.recovery_point_s)},
-               {"permanent_share", row.permanent_share},
-               {"yearly",
-                {{"downtime_s", row.downtime_per_year_s},
-                 {"outages", row.outages_per_year},
-                 {"lost_writes", row.lost_writes_per_year},
-                 {"data_losses", row.data_losses_per_year},
-                 {"permanent_losses", row.permanent_losses_per_year}}},
-               {"miss_shares", misses},
-               {"repair_distribution_decides", row.is_decided_by_repair_distribution()},
-               {"covered", row.is_covered}};
-  for (const auto& [objective, with_means] : row.misses_with_mean_repairs)
-    json["miss_shares_with_mean_repairs"][key_of(objective)] = estimate_json(with_means.share);
-  if (row.guests_down > 0) json["guests_down"] = row.guests_down;
-  return json;
+  const auto objective = [](auto& pair) { return key_of(pair.first); };
+  json.add("label", "The incident in words, which may change",
+           [&] { return incident_label(Localiser(Language::english), row); });
+  json.add("events", "One event, or several that overlap", row.events, add_incident_event);
+  json.add_choice("role", "Role of the failed component, or that the release is bad",
+                  kRoles.at(std::to_underlying(row.role)), kRoles);
+  json.add("frequency", "Occurrences per year", row.per_year);
+  json.add("outage_s", "Longest outage of an occurrence", row.outage_s, add_typical_and_bad);
+  json.add("recovery_point_s", "Age of the oldest lost write", row.recovery_point_s,
+           add_typical_and_bad);
+  json.add("permanent_share", "Share of occurrences that lose all data for good",
+           row.permanent_share);
+  json.add_object("yearly", "Its parts of the service's yearly figures", [&](JsonFields yearly) {
+    yearly.add("downtime_s", "Downtime per year", row.downtime_per_year_s);
+    yearly.add("outages", "Outages per year", row.outages_per_year);
+    yearly.add("lost_writes", "Lost writes per year", row.lost_writes_per_year);
+    yearly.add("data_losses", "Losses of all replicas per year", row.data_losses_per_year);
+    yearly.add("permanent_losses", "Permanent losses per year", row.permanent_losses_per_year);
+  });
+  json.add("miss_shares", "By RTO and RPO: share of occurrences that miss it",
+           by_name(row.miss_shares, objective, [](auto& pair) { return pair.second; }));
+  json.add("repair_distribution_decides",
+           "A constant repair time would change the verdict on the RTO",
+           row.is_decided_by_repair_distribution());
+  json.add("covered", "False if `covers` exempts it from the RTO and RPO", row.is_covered);
+  json.unless_empty().add("miss_shares_with_mean_repairs",
+                          "The same while each exponential repair takes its mean",
+                          by_name(row.misses_with_mean_repairs, objective,
+                                  [](auto& pair) { return pair.second.share; }));
+  json.unless_empty().add("guests_down", "Of a fleet: guests that an outage takes down, on average",
+                          row.guests_down);
 }
 
-Json use_json(const Fill::Use& use) {
-  return {{"used", use.used},
-          {"capacity", use.capacity},
-          {"share", use.share()},
-          {"fullest_share", use.share_of_fullest_disk()}};
-}
-
-Json uses_json(const Fill::Uses& uses) {
-  Json json = {{"all_working", use_json(uses.all_working)}};
-  if (uses.after_worst_failure) json["after_worst_failure"] = use_json(*uses.after_worst_failure);
-  return json;
+void add_pause(JsonFields json, const SelfRecoveringOutage& pause) {
+  json.add("component", "Name of the component", pause.component_name);
+  json.add("length_s", "Duration in seconds", pause.duration_s);
+  json.add("until", "The event that ends it", name_of(pause.ended_by));
+  json.unless_empty().add("guests_down", "Of a fleet: guests that are down", pause.guests_down);
 }
 
 }  // namespace
 
-void add_incidents_json(Json& service_json, const ServiceEstimates& service) {
-  if (!service.incidents) return;
-  service_json["incidents"] = Json::array();
-  for (const Incident& row : service.incidents->rows)
-    service_json["incidents"].push_back(incident_json(row));
-  service_json["other_incidents"] = {
-      {"downtime_s", service.incidents->other_downtime_per_year_s},
-      {"lost_writes", service.incidents->other_lost_writes_per_year}};
+void add_command(JsonFields json, const char* command) {
+  json.add_choice("schema_version",
+                  "Version of this output format; it increases with incompatible changes",
+                  kJsonSchemaVersion, Json::array({kJsonSchemaVersion}));
+  json.add_choice("command", "The command that produced this output", command,
+                  Json::array({command}));
 }
 
-void add_incident_schemas(Json& service_properties) {
-  const Json estimate = schema_ref("estimate");
-  const Json frequency = with_description(estimate, "Occurrences per year");
-  const Json spread = object_schema_of(
-      {{"p50", with_description(kNumberOrNullType, "Median; null: longer than was simulated")},
-       {"p90", with_description(kNumberOrNullType, "What one occurrence in ten exceeds")}});
-  const Json yearly = object_schema_of(
-      {{"downtime_s", with_description(kNumberType, "Downtime per year")},
-       {"lost_writes", with_description(kNumberType, "Lost writes per year")}},
-      {{"outages", with_description(kNumberType, "Outages per year")},
-       {"data_losses", with_description(kNumberType, "Losses of all replicas per year")},
-       {"permanent_losses", with_description(kNumberType, "Permanent losses per year")}});
-  const Json event = object_schema_of(
-      {{"cause",
-        with_description(kStringType, "The disruption, or the first component's failure mode")},
-       {"components", with_description(array_schema_of(kStringType), "The equal components")},
-       {"count", with_description(kUnsignedType, "How many of them fail")}});
-  const Json incident = object_schema_of(
-      {{"label", with_description(kStringType, "The incident in words, which may change")},
-       {"events", with_description(array_schema_of(event), "One event, or several that overlap")},
-       {"role", with_description({{"enum", {"any", "active", "standby", "bad_release"}}},
-                                 "Role of the failed component, or that the release is bad")},
-       {"frequency", frequency},
-       {"outage_s", with_description(spread, "Longest outage of an occurrence")},
-       {"recovery_point_s", with_description(spread, "Age of the oldest lost write")},
-       {"permanent_share",
-        with_description(kNumberType, "Share of occurrences that lose all data for good")},
-       {"yearly", with_description(yearly, "Its parts of the service's yearly figures")},
-       {"miss_shares", with_description(map_schema_of(estimate),
-                                        "By RTO and RPO: share of occurrences that miss it")},
-       {"repair_distribution_decides",
-        with_description(kBooleanType,
-                         "A constant repair time would change the verdict on the RTO")},
-       {"covered",
-        with_description(kBooleanType, "False if `covers` exempts it from the RTO and RPO")}},
-      {{"miss_shares_with_mean_repairs",
-        with_description(map_schema_of(estimate),
-                         "The same while each exponential repair takes its mean")},
-       {"guests_down",
-        with_description(kNumberType,
-                         "Of a fleet: guests that an outage takes down, on average")}});
-  service_properties["incidents"] =
-      with_description(array_schema_of(incident), "The kinds of event that do harm, worst first");
-  service_properties["other_incidents"] =
-      with_description(yearly, "What no listed incident explains");
+void add_version(JsonFields json) { json.add("version", "Version of nines", version()); }
+
+void add_topology_identity(JsonFields json, const Topology& topology) {
+  json.add("topology", "Name of the topology", topology.name);
+  json.add("input_hash", "Hash of the topology; it changes when the topology changes",
+           topology.input_hash);
 }
 
-void add_design_incidents_json(Json& design_json, const Assessment& estimates) {
-  add_fill_json(design_json, estimates.fill);
-  add_rules_json(design_json, estimates.rules);
-  for (const ServiceEstimates& service : estimates.services) {
-    if (!service.incidents) continue;
-    Json& rows = design_json["incidents"][service.name] = Json::array();
-    for (const Incident& row : service.incidents->rows) rows.push_back(incident_json(row));
-  }
+void add_interruption(JsonFields json, const std::string& stopped_by) {
+  json.unless_empty().add_choice("stopped_by",
+                                 "Present if the result is partial: why the work stopped",
+                                 stopped_by, {"time", "interrupt"});
 }
 
-Json with_design_incident_schemas(Json design_properties) {
-  design_properties["incidents"] = with_description(
-      map_schema_of(array_schema_of({{"type", "object"}})), "By service, as in `nines run`");
-  design_properties["fill"] = fill_schema();
-  design_properties["rules"] = rules_schema();
-  return design_properties;
+void add_exact_value(JsonFields json, double value) {
+  json.or_null().add("value", "The exact value; null if unbounded", value);
 }
 
-void add_fill_json(Json& json, const std::vector<Fill>& fill) {
-  if (!fill.empty()) json["fill"] = Json::array();
-  for (const Fill& f : fill) {
-    Json entry = {{"resource", key_of(f.resource)},
-                  {"of", f.subject},
-                  {"today", uses_json(f.today)},
-                  {"end_of_lifetime", uses_json(f.at_end)}};
-    if (!f.worst_failure.empty()) entry["worst_failure"] = f.worst_failure;
-    if (!f.no_rebuild_without.empty()) entry["no_rebuild_without"] = f.no_rebuild_without;
-    json["fill"].push_back(std::move(entry));
-  }
-}
-
-Json fill_schema() {
-  const Json use = object_schema_of(
-      {{"used", with_description(kNumberType, "CPUs or bytes, without copies and parity")},
-       {"capacity", with_description(kNumberType, "CPUs or usable bytes")},
-       {"share", with_description(kNumberOrNullType, "Used share; null without capacity")},
-       {"fullest_share",
-        with_description(kNumberOrNullType, "Of the fullest disk of a pool; otherwise `share`")}});
-  const Json uses =
-      object_schema_of({{"all_working", with_description(use, "With nothing failed")}},
-                       {{"after_worst_failure", with_description(use, "Without `worst_failure`")}});
-  return with_description(
-      array_schema_of(object_schema_of(
-          {{"resource",
-            with_description({{"enum", {"cpu", "memory", "storage"}}}, "What fills up")},
-           {"of", with_description(kStringType, "The hosts or the storage")},
-           {"today", with_description(uses, "At the start")},
-           {"end_of_lifetime", with_description(uses, "After the growth of `costs.lifetime`")}},
-          {{"worst_failure",
-            with_description(kStringType, "Host or domain whose loss leaves the least room")},
-           {"no_rebuild_without",
-            with_description(kStringType, "Host or domain without which a pool cannot rebuild")}})),
-      "How full the hosts and the storage are");
-}
-
-void add_rules_json(Json& json, const std::vector<RuleVerdict>& verdicts) {
-  for (const RuleVerdict& verdict : verdicts) {
-    Json& rule = json["rules"][key_of(verdict.rule)] = {{"finding", verdict.finding.english()}};
-    add_verdict_json(rule, verdict.reason());
-  }
-}
-
-Json rules_schema() {
-  return with_description(
-      map_schema_of(object_schema_of(
-          {{"finding", with_description(kStringType, "The worst case in words, which may change")}},
-          with_verdict_schema(Json::object()))),
-      "By key in `objectives`: the verdicts that need no statistics. `demand` is listed only if "
-      "the guests or data do not fit until the end of `costs.lifetime`");
-}
-
-void add_verdict_json(Json& json, VerdictReason reason) {
-  json["verdict"] = key_of(verdict_for(reason));
-  if (reason != VerdictReason::none) json["reason"] = key_of(reason);
-}
-
-Json with_verdict_schema(Json properties) {
-  properties["verdict"] = with_description(
-      {{"enum", std::vector<std::string>(kVerdictKeys.begin(), kVerdictKeys.end())}},
-      "`--check` passes only if this is `met`");
-  properties["reason"] = with_description(
-      {{"enum",
-        std::vector<std::string>(kVerdictReasonKeys.begin() + 1, kVerdictReasonKeys.end())}},
-      "Why it is not met");
-  return properties;
-}
-
-void add_verdicts_json(Json& json, const Assessment& assessment) {
-  for (const NamedVerdict& named : verdicts_of(assessment)) {
-    json["verdicts"][named.key] = key_of(named.verdict());
-    if (named.reason != VerdictReason::none) json["reasons"][named.key] = key_of(named.reason);
-  }
-  if (json.contains("verdicts")) json["verdict"] = key_of(verdict_of(assessment));
-}
-
-Json with_verdicts_schema(Json properties) {
-  const Json one = with_verdict_schema(Json::object());
-  properties["verdict"] = with_description(one.at("verdict"), "The worst of `verdicts`");
-  properties["verdicts"] =
-      with_description(map_schema_of(one.at("verdict")), "By objective and rule");
-  properties["reasons"] =
-      with_description(map_schema_of(one.at("reason")), "For those that are not met");
-  return properties;
-}
-
-Json assumptions_json(const AssumptionList& all, const AssumptionList& notable) {
-  const std::set<const Assumption*> is_notable(notable.begin(), notable.end());
-  Json list = Json::array();
-  for (const AssumptionList& same : by_idealisation(all)) {
-    AssumptionList changing;
-    std::ranges::copy_if(same, std::back_inserter(changing),
-                         [&](const Assumption* a) { return is_notable.contains(a); });
-    list.push_back({{"name", same.front()->idealisation->name},
-                    {"text", claim_text(Localiser(Language::english), same, 3)},
-                    {"entries", subjects_of(same)},
-                    {"measured", same.front()->has_typical_values()},
-                    {"matters_for", subjects_of(changing)}});
-  }
-  return list;
-}
-
-void add_assumptions_json(Json& json, const Assessment& estimates) {
-  const bool are_unchecked = estimates.assumption_effects.are_unchecked();
-  json["assumptions"] =
-      assumptions_json(all_assumptions(estimates),
-                       are_unchecked ? AssumptionList() : notable_assumptions(estimates));
-  if (are_unchecked) json["assumptions_not_checked"] = true;
-  for (const TypicalServiceFigures& s : estimates.assumption_effects.services) {
-    json["with_typical_values"][s.service] = {
-        {"downtime_per_year_s", s.downtime_s.typical},
-        {"failed_request_time_per_year_s", s.failed_request_time_s.typical},
-        {"lost_writes_per_year", s.lost_writes.typical}};
-  }
-}
-
-Json with_assumption_schemas(Json properties) {
-  const Json names = array_schema_of(kStringType);
-  const Json assumption = object_schema_of(
-      {{"name", with_description(kStringType, "Identifier of the ideal default")},
-       {"text", with_description(kStringType, "The assumption in words")},
-       {"entries", with_description(names, "Entries of the topology that omit the key")},
-       {"measured", with_description(kBooleanType, "Whether a typical value is known")},
-       {"matters_for",
-        with_description(names,
-                         "Entries for which the assumption changes a figure or a verdict")}});
-  const Json figures = object_schema_of(
-      {{"downtime_per_year_s", with_description(kNumberType, "Mean downtime per year")},
-       {"failed_request_time_per_year_s",
-        with_description(kNumberType, "Downtime per year that would fail as many requests")},
-       {"lost_writes_per_year", with_description(kNumberType, "Mean lost writes per year")}});
-  properties["assumptions"] =
-      with_description(array_schema_of(assumption), "Omitted keys whose default is ideal");
-  properties["assumptions_not_checked"] =
-      with_description(kBooleanType, "Present if the design was not simulated with typical values");
-  properties["with_typical_values"] = with_description(
-      map_schema_of(figures), "Figures of each service with typical values in place of ideal ones");
-  return properties;
-}
-
-Json backtest_json(const Backtest& backtest) {
-  const auto figure = [](const Backtest::Figure& f) {
-    return Json{{"observed", f.observed}, {"low", f.low}, {"high", f.high}};
-  };
-  return {{"service", backtest.service},
-          {"period_s", backtest.period_s},
-          {"outages", figure(backtest.outages)},
-          {"downtime_s", figure(backtest.downtime_s)},
-          {"unlikely", backtest.is_unlikely()}};
-}
-
-Json backtest_schema() {
-  const Json figure = with_description(
-      object_schema_of({{"observed", with_description(kNumberType, "Total of the records")},
-                        {"low", kNumberType},
-                        {"high", kNumberType}}),
-      "The observed total, and the model's 98 % prediction interval");
-  return with_description(
-      object_schema_of({{"service", kStringType},
-                        {"period_s", with_description(kNumberType, "Time observed, without gaps")},
-                        {"outages", figure},
-                        {"downtime_s", figure},
-                        {"unlikely", with_description(kBooleanType,
-                                                      "Whether a total is outside its interval")}}),
-      "The forecast checked against the records of --history");
+void add_import(JsonFields json, const ImportSummary& summary) {
+  json.add_object(
+      "import", "Present if the topology was imported from a configuration", [&](JsonFields out) {
+        out.add("read", "The product, and what its files describe", summary.read);
+        out.add("assumed", "What the files do not say and was assumed", summary.assumed);
+        out.add("not_read", "Objects and files that are not simulated", summary.not_read);
+      });
 }
 
 Json import_summary_json(const ImportSummary& summary) {
-  return {{"read", summary.read.english()},
-          {"assumed", in_english(summary.assumed)},
-          {"not_read", in_english(summary.not_read)}};
+  return json_object([&](JsonFields json) { add_import(json, summary); }).front();
 }
 
-Json import_summary_schema() {
-  const Json sentences = array_schema_of(kStringType);
-  return with_description(
-      object_schema_of(
-          {{"read", with_description(kStringType, "The product, and what its files describe")},
-           {"assumed", with_description(sentences, "What the files do not say and was assumed")},
-           {"not_read", with_description(sentences, "Objects and files that are not simulated")}}),
-      "Present if the topology was imported from a configuration");
+void add_verdict(JsonFields json, VerdictReason reason) {
+  json.add("verdict", "`--check` passes only if this is `met`", verdict_for(reason));
+  json.when(reason != VerdictReason::none).add("reason", "Why it is not met", reason);
+}
+
+void add_verdicts_by_key(JsonFields json, const Assessment& assessment) {
+  using T = NamedVerdict;
+  std::vector<T> verdicts = verdicts_of(assessment);
+  json.unless_empty().add("verdicts", "By objective and rule",
+                          by_name(verdicts, &T::key, &T::verdict));
+  std::erase_if(verdicts, [](const T& named) { return named.reason == VerdictReason::none; });
+  json.unless_empty().add("reasons", "For those that are not met",
+                          by_name(verdicts, &T::key, &T::reason));
+}
+
+void add_verdicts(JsonFields json, const Assessment& assessment) {
+  add_verdicts_by_key(json, assessment);
+  json.when(!verdicts_of(assessment).empty())
+      .add("verdict", "The worst of `verdicts`", verdict_of(assessment));
+}
+
+void add_rules(JsonFields json, const std::vector<RuleVerdict>& rules) {
+  const auto add_rule = [](JsonFields out, const RuleVerdict& rule) {
+    out.add("finding", "The worst case in words, which may change", rule.finding);
+    add_verdict(out, rule.reason());
+  };
+  json.unless_empty().add(
+      "rules",
+      "By key in `objectives`: the verdicts that need no statistics. `demand` is listed only if "
+      "the guests or data do not fit until the end of `costs.lifetime`",
+      by_name(rules, [](auto& r) { return key_of(r.rule); }), add_rule);
+}
+
+void add_fill(JsonFields json, const std::vector<Fill>& fill) {
+  const auto add_resource = [](JsonFields out, const Fill& f) {
+    out.add_choice("resource", "What fills up", key_of(f.resource), {"cpu", "memory", "storage"});
+    out.add("of", "The hosts or the storage", f.subject);
+    out.add("today", "At the start", f.today, add_fill_uses);
+    out.add("end_of_lifetime", "After the growth of `costs.lifetime`", f.at_end, add_fill_uses);
+    out.unless_empty().add("worst_failure", "Host or domain whose loss leaves the least room",
+                           f.worst_failure);
+    out.unless_empty().add("no_rebuild_without",
+                           "Host or domain without which a pool cannot rebuild",
+                           f.no_rebuild_without);
+  };
+  json.unless_empty().add("fill", "How full the hosts and the storage are", fill, add_resource);
+}
+
+void add_assumption_list(JsonFields json, const AssumptionList& all,
+                         const AssumptionList& notable) {
+  const std::set<const Assumption*> is_notable(notable.begin(), notable.end());
+  const auto add_default = [&](JsonFields out, const AssumptionList& same) {
+    AssumptionList changing;
+    std::ranges::copy_if(same, std::back_inserter(changing),
+                         [&](const Assumption* a) { return is_notable.contains(a); });
+    out.add("name", "Identifier of the ideal default",
+            [&] { return same.front()->idealisation->name; });
+    out.add("text", "The assumption in words", claim_text(Localiser(Language::english), same, 3));
+    out.add("entries", "Entries of the topology that omit the key", subjects_of(same));
+    out.add("measured", "Whether a typical value is known",
+            [&] { return same.front()->has_typical_values(); });
+    out.add("matters_for", "Entries for which the assumption changes a figure or a verdict",
+            subjects_of(changing));
+  };
+  json.add("assumptions", "Omitted keys whose default is ideal", by_idealisation(all), add_default);
+}
+
+void add_unchecked_mark(JsonFields json) {
+  json.unless_empty().add("assumptions_not_checked",
+                          "Present if the design was not simulated with typical values", true);
+}
+
+void add_assumptions(JsonFields json, const Assessment& assessment) {
+  const AssumptionEffects& effects = assessment.assumption_effects;
+  add_assumption_list(json, all_assumptions(assessment),
+                      effects.are_unchecked() ? AssumptionList() : notable_assumptions(assessment));
+  add_unchecked_mark(json.when(effects.are_unchecked()));
+  const auto add_figures = [](JsonFields out, const TypicalServiceFigures& s) {
+    out.add("downtime_per_year_s", "Mean downtime per year", s.downtime_s.typical);
+    out.add("failed_request_time_per_year_s", "Downtime per year that would fail as many requests",
+            s.failed_request_time_s.typical);
+    out.add("lost_writes_per_year", "Mean lost writes per year", s.lost_writes.typical);
+  };
+  json.unless_empty().add("with_typical_values",
+                          "Figures of each service with typical values in place of ideal ones",
+                          by_name(effects.services, &TypicalServiceFigures::service), add_figures);
+}
+
+void add_spofs(JsonFields json, const std::vector<SimulatedSpof>& spofs) {
+  const auto add_spof = [](JsonFields out, const SimulatedSpof& spof) {
+    out.add("component", "Name of the component", spof.name);
+    out.add("why", "Why the service is down after this component fails", spof.reason);
+  };
+  json.add("single_points",
+           "Single points of failure: components whose failure alone keeps the service down until "
+           "they are repaired",
+           spofs, add_spof);
+}
+
+void add_transient_outages(JsonFields json, const SingleFailureEffects& effects) {
+  std::vector<SelfRecoveringOutage> pauses;
+  std::set<std::string> seen;  // a component is listed once, with its longest outage
+  for (const SelfRecoveringOutage& pause : effects.self_recovering_outages) {
+    if (seen.insert(pause.component_name).second) pauses.push_back(pause);
+  }
+  json.add("pauses",
+           "Temporary outages: components whose failure takes the service down until it recovers "
+           "without a repair, for example by failover",
+           pauses, add_pause);
+}
+
+void add_incidents(JsonFields json, const IncidentTable& table) {
+  json.add("incidents", "The kinds of event that do harm, worst first", table.rows, add_incident);
+  json.add_object("other_incidents", "What no listed incident explains", [&](JsonFields others) {
+    others.add("downtime_s", "Downtime per year", table.other_downtime_per_year_s);
+    others.add("lost_writes", "Lost writes per year", table.other_lost_writes_per_year);
+  });
+}
+
+void add_design_findings(JsonFields json, const Assessment& assessment) {
+  add_fill(json, assessment.fill);
+  add_rules(json, assessment.rules);
+  ByName<const std::vector<Incident>&> incidents;
+  for (const ServiceEstimates& s : assessment.services) {
+    if (s.incidents) incidents.emplace_back(s.name, s.incidents->rows);
+  }
+  json.unless_empty().add("incidents", "By service: the kinds of event that do harm, worst first",
+                          incidents, add_incident);
+}
+
+void add_extra_measures(JsonFields json, std::vector<MeasureEstimate> estimates,
+                        const std::vector<const Measure*>& possible,
+                        void (*add_value)(JsonFields, const Estimate&)) {
+  const auto add_component = [&](JsonFields out, const std::pair<std::string, Estimate>& part) {
+    out.add("component", "Name of the component", part.first);
+    add_value(out, part.second);
+  };
+  const auto add_measure = [&](JsonFields out, const MeasureEstimate& measured) {
+    add_value(out, measured.estimate);
+    out.unless_empty().add("by", "The same measure for each component", measured.by_component,
+                           add_component);
+  };
+  if (json.makes_schema())
+    for (const Measure* const measure : possible) estimates.emplace_back(measure);
+  for (const MeasureEstimate& e : estimates)
+    json.when(true).add(e.measure->key, e.measure->help, e, add_measure);
 }
 
 }  // namespace nines::report

@@ -1,8 +1,6 @@
 #include "studies/report/json/solve_json.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/report/format/cause_label.hpp"
-#include "studies/report/format/json_fields.hpp"
 #include "studies/report/json/parts_json.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/objectives.hpp"
@@ -10,88 +8,138 @@
 namespace nines::report {
 namespace {
 
-void add_verdicts_and_assumptions(const SolutionWithInputs& result, Json& json) {
-  const std::vector<Assumption> assumptions = find_assumptions(result.topology);
-  const AssumptionList unchecked = assumptions_to_check(assumptions);
-  const Assessment assessment = result.assessment();
-  json["objectives"] = Json::array();
-  for (const ObjectiveEstimate& o : assessment.objectives) {
-    Json entry = {{"measure", key_of(o.kind)}, {"target", o.target}};
-    add_verdict_json(entry, judge(o));
-    if (!o.subject.empty()) entry["service"] = o.subject;
-    json["objectives"].push_back(std::move(entry));
-  }
-  add_rules_json(json, assessment.rules);
-  add_verdicts_json(json, assessment);
-  if (unchecked.empty()) return;
-  json["assumptions"] = assumptions_json(unchecked, {});
-  json["assumptions_not_checked"] = true;
+void add_exact_estimate(JsonFields json, const Estimate& estimate) {
+  add_exact_value(json, estimate.value);
 }
 
-Json value_json(double x) { return {{"value", x}}; }
-
-template <class MeasureType, class ExactType>
-void add_exact_measure_json(Json& json, const MeasureType& measure, const ExactType& exact) {
-  if (measure.get_exact == nullptr) return;
-  if (const ExactValue x = measure.get_exact(exact))
-    json[measure.key] = *x ? value_json(**x) : Json();
+void add_horizon(JsonFields json, const ExactService::HorizonMetrics& h) {
+  const auto add = [&](const char* name, const char* description, const auto& value) {
+    json.add(name, description, value, add_exact_value);
+  };
+  add("unavailability", "Share of the time that the service is down", h.unavailability);
+  add("availability", "Share of the time that the service is up", 1.0 - h.unavailability);
+  add("outages", "Mean number of outages in a run", h.expected_outages);
+  add("no_outage_probability", "Probability that a run has no outage", h.no_outage_probability);
+  add("some_outage_probability", "Probability that a run has an outage", h.outage_probability);
+  std::vector<std::pair<std::size_t, double>> counts;
+  for (const double p : h.outage_count_distribution) counts.emplace_back(counts.size(), p);
+  const auto add_count = [](JsonFields out, const std::pair<std::size_t, double>& count) {
+    out.add("outages", "Number of outages in a run", count.first);
+    out.add("probability", "Probability, from 0 to 1", count.second, add_exact_value);
+  };
+  json.unless_empty().add("number_of_outages",
+                          "Probability distribution of the number of outages per run", counts,
+                          add_count);
+  add("objective_met_probability", "Probability that a run meets the availability SLO",
+      h.objective_met_probability);
 }
 
-void add_metrics_json(Json& json, const std::vector<MeasureEstimate>& metrics) {
-  for (const MeasureEstimate& metric : metrics) {
-    Json& out = json[metric.measure->key] = value_json(metric.estimate.value);
-    if (!metric.by_component.empty()) out["by"] = Json::array();
-    for (const auto& [component, e] : metric.by_component) {
-      out["by"].push_back({{"component", component}, {"value", e.value}});
-    }
-  }
-}
-
-Json horizon_json(const ExactService::HorizonMetrics& metrics) {
-  Json horizon = {{"unavailability", value_json(metrics.unavailability)},
-                  {"availability", value_json(1.0 - metrics.unavailability)},
-                  {"outages", value_json(metrics.expected_outages)},
-                  {"no_outage_probability", value_json(metrics.no_outage_probability)},
-                  {"some_outage_probability", value_json(metrics.outage_probability)}};
-  if (!metrics.outage_count_distribution.empty()) {
-    Json& distribution = horizon["number_of_outages"] = Json::array();
-    for (std::size_t n = 0; n < metrics.outage_count_distribution.size(); ++n) {
-      distribution.push_back(
-          {{"outages", n}, {"probability", value_json(metrics.outage_count_distribution[n])}});
-    }
-  }
-  if (metrics.objective_met_probability)
-    horizon["objective_met_probability"] = value_json(*metrics.objective_met_probability);
-  return horizon;
-}
-
-Json exact_service_json(const ExactService& s, const ExactSolverOptions& request) {
-  Json json;
+/// A measure is null if its event never happens.
+void add_solved_service(JsonFields json, const ExactService& s, const ExactSolverOptions& request) {
+  std::vector<std::pair<double, double>> points;
+  for (const double u : s.point_unavailability)
+    points.emplace_back(request.time_points_s[points.size()], u);
+  const auto add_point = [](JsonFields out, const std::pair<double, double>& point) {
+    out.add("at_s", "Seconds since the start of a run", point.first);
+    out.add("available", "Probability that the service is up at that time", 1.0 - point.second,
+            add_exact_value);
+    out.add("unavailable", "Probability that the service is down at that time", point.second,
+            add_exact_value);
+  };
   for (const ServiceMeasure& measure : service_measures()) {
-    add_exact_measure_json(json, measure, s);
+    if (measure.get_exact == nullptr) continue;
+    json.add(measure.key, measure.help, measure.get_exact(s), add_exact_value);
     if (measure.key != "time_to_first_outage_s") continue;
-    for (std::size_t k = 0; k < s.point_unavailability.size(); ++k) {
-      json["point_availability"].push_back(
-          {{"at_s", request.time_points_s[k]},
-           {"available", value_json(1.0 - s.point_unavailability[k])},
-           {"unavailable", value_json(s.point_unavailability[k])}});
-    }
-    if (s.horizon) json["horizon"] = horizon_json(*s.horizon);
+    json.unless_empty().add("point_availability",
+                            "Probability that the service is up at given times in a run", points,
+                            add_point);
+    json.add("horizon",
+             "Results from the start, with all components new, to the end of the horizon",
+             s.horizon, add_horizon);
   }
-  add_metrics_json(json, s.extra_measures);
-  Json& sets = json["blame_by_set"] = Json::array();
-  for (const ExactService::CutSetShare& share : s.downtime_by_cut_set) {
-    sets.push_back(
-        {{"set", keys_of(share.causes)}, {"downtime_share", value_json(share.downtime_fraction)}});
-  }
-  return json;
+  json.require("unavailability");
+  json.require("outages_per_year");
+  add_extra_measures(json, s.extra_measures, extra_service_measures(), add_exact_estimate);
+  const auto add_set = [](JsonFields out, const ExactService::CutSetShare& share) {
+    out.add("set", kCutSetHelp, keys_of(share.causes));
+    out.add("downtime_share", "Share of the downtime", share.downtime_fraction, add_exact_value);
+  };
+  json.add("blame_by_set", kCutSetDowntimeHelp, s.downtime_by_cut_set, add_set);
 }
 
-Json exact_group_json(const ExactGroup& g) {
-  Json json;
-  for (const GroupMeasure& measure : group_measures()) add_exact_measure_json(json, measure, g);
-  add_metrics_json(json, g.extra_measures);
-  return json;
+void add_solved_group(JsonFields json, const ExactGroup& group) {
+  for (const GroupMeasure& measure : group_measures()) {
+    if (measure.get_exact != nullptr)
+      json.add(measure.key, measure.help, measure.get_exact(group), add_exact_value);
+  }
+  add_extra_measures(json, group.extra_measures, extra_group_measures(), add_exact_estimate);
+}
+
+void add_solved_services(JsonFields json, const SolutionWithInputs& result) {
+  const auto within = [&](std::optional<std::size_t> parent) {
+    return services_within(result.exact.services, &ExactService::parent_service, parent);
+  };
+  const auto add_measures = [&](JsonFields out, const ExactService& s) {
+    add_solved_service(out, s, result.request);
+  };
+  const auto add_class = [&](JsonFields out, std::size_t index) {
+    add_measures(out, result.exact.services[index]);
+    const ExactSolution* const doubled = result.with_doubled_phases;
+    out.add("with_twice_the_phases",
+            "The same results with twice as many phases, to estimate the approximation error",
+            doubled != nullptr ? &doubled->services[index] : nullptr, add_measures);
+  };
+  const auto add_service = [&](JsonFields out, std::size_t index) {
+    add_class(out, index);
+    out.unless_empty().add("classes", kClassesHelp, within(index), add_class);
+  };
+  json.add("services", "Results for each service, keyed by name", within(std::nullopt),
+           add_service);
+}
+
+void add_chain(JsonFields json, const ExactSolution& exact) {
+  json.add("states", "Number of states", exact.state_count);
+  json.add("transitions", "Number of transitions between states", exact.transition_count);
+  json.add("independent_parts", "Number of independent subsystems that were solved separately",
+           exact.module_count);
+  json.add("solved_as_one", "Whether the topology was solved as a single Markov chain",
+           exact.is_single_chain);
+  json.add("lumped", "Whether the states of identical components were merged", exact.is_lumped);
+  json.add("method", "Numerical method used by the solver", exact.solver_name);
+  json.add("residual", "Numerical residual of the solution, in probability of the down states",
+           exact.residual);
+}
+
+void add_solved_objective(JsonFields json, const ObjectiveEstimate& o) {
+  json.add("measure", "Name of the measure", key_of(o.kind));
+  json.add("target", "Target value of the objective", o.target);
+  add_verdict(json, judge(o));
+  json.unless_empty().add("service", "The service; absent for the whole topology", o.subject);
+}
+
+void add_solution(JsonFields json, const SolutionWithInputs& result, const Assessment& assessment,
+                  const AssumptionList& unchecked) {
+  add_command(json, "solve");
+  add_topology_identity(json, result.topology);
+  add_version(json);
+  add_interruption(json, result.stopped_by.value_or(""));
+  json.unless_empty().add("memoryless", kMemorylessHelp, result.uses_exponential_distributions);
+  json.unless_empty().add(
+      "phases", "Maximum number of phases used to approximate a non-exponential distribution",
+      result.exact.max_fitted_phases);
+  json.add("horizon_s", "Length of the horizon in seconds", result.request.horizon_s);
+  json.add("chain", "The Markov chain that was solved", result.exact, add_chain);
+  add_solved_services(json, result);
+  json.add("objectives", "The objectives (SLO, RTO, RPO), and whether each is met",
+           assessment.objectives, add_solved_objective);
+  add_rules(json, assessment.rules);
+  add_verdicts(json, assessment);
+  add_assumption_list(json.unless_empty(), unchecked, {});
+  add_unchecked_mark(json.when(!unchecked.empty()));
+  json.add("groups", "Results for each group, keyed by name",
+           by_name(result.exact.groups, &ExactGroup::name), add_solved_group);
+  json.add("left_out", "Results that the exact solver did not compute, with reasons",
+           describe_uncomputed_results(result));
 }
 
 /// Appends each number in the JSON of a service or group to `metrics`, under its CSV name.
@@ -125,54 +173,37 @@ void flatten_metrics(const Json& json, const std::string& subject, const std::st
 }  // namespace
 
 std::string format_solution_json(const SolutionWithInputs& result) {
-  const ExactSolution& exact = result.exact;
-  Json json = json_header("solve", result.topology);
-  if (result.stopped_by) json["stopped_by"] = *result.stopped_by;
-  if (result.uses_exponential_distributions) json["memoryless"] = true;
-  if (exact.max_fitted_phases > 0) json["phases"] = exact.max_fitted_phases;
-  if (result.request.horizon_s) json["horizon_s"] = *result.request.horizon_s;
-  json["chain"] = {{"states", exact.state_count},
-                   {"transitions", exact.transition_count},
-                   {"independent_parts", exact.module_count},
-                   {"solved_as_one", exact.is_single_chain},
-                   {"lumped", exact.is_lumped},
-                   {"method", exact.solver_name},
-                   {"residual", exact.residual}};
-  json["services"] = Json::object();
-  for (const ExactService& s : exact.services) {
-    Json service = exact_service_json(s, result.request);
-    if (result.with_doubled_phases != nullptr) {
-      const auto service_index = static_cast<std::size_t>(&s - exact.services.data());
-      service["with_twice_the_phases"] =
-          exact_service_json(result.with_doubled_phases->services[service_index], result.request);
-    }
-    if (!s.parent_service) {
-      json["services"][s.name] = std::move(service);
-      continue;
-    }
-    const std::string& parent_name = exact.services[*s.parent_service].name;
-    json["services"][parent_name]["classes"][s.name.substr(parent_name.size() + 1)] =
-        std::move(service);
-  }
-  add_verdicts_and_assumptions(result, json);
-  json["groups"] = Json::object();
-  for (const ExactGroup& g : exact.groups) json["groups"][g.name] = exact_group_json(g);
-  json["left_out"] = describe_uncomputed_results(result);
-  return json.dump(2) + "\n";
+  const std::vector<Assumption> assumptions = find_assumptions(result.topology);
+  return json_text([&](JsonFields json) {
+    add_solution(json, result, result.assessment(), assumptions_to_check(assumptions));
+  });
+}
+
+std::string solve_output_schema() {
+  const LazilyCompiledTopology topology({}, ComputeHash::no);
+  ExactSolution example;  // the example of an index is 0
+  example.services.resize(1);
+  return json_schema_text("result of nines solve", [&](JsonFields json) {
+    add_solution(json, {topology, ExactSolverOptions(), example}, {}, {});
+    add_import(json.when(false), {});
+  });
 }
 
 std::string format_solution_csv(const SolutionWithInputs& result, bool as_dataframe) {
   std::vector<NamedEstimate> metrics{{}};
+  const auto flatten = [&](const ExactService& s, const char* prefix) {
+    flatten_metrics(
+        json_object([&](JsonFields json) { add_solved_service(json, s, result.request); }), s.name,
+        prefix, metrics);
+  };
   for (std::size_t s = 0; s < result.exact.services.size(); ++s) {
-    const std::string& name = result.exact.services[s].name;
-    flatten_metrics(exact_service_json(result.exact.services[s], result.request), name, "",
-                    metrics);
-    if (result.with_doubled_phases == nullptr) continue;
-    flatten_metrics(exact_service_json(result.with_doubled_phases->services[s], result.request),
-                    name, "with_twice_the_phases_", metrics);
+    flatten(result.exact.services[s], "");
+    if (result.with_doubled_phases != nullptr)
+      flatten(result.with_doubled_phases->services[s], "with_twice_the_phases_");
   }
   for (const ExactGroup& g : result.exact.groups)
-    flatten_metrics(exact_group_json(g), g.name, "", metrics);
+    flatten_metrics(json_object([&](JsonFields json) { add_solved_group(json, g); }), g.name, "",
+                    metrics);
   append(metrics, verdict_rows(result.assessment()));
   std::vector<Row> rows;
   for (const NamedEstimate& metric : metrics) {

@@ -1,20 +1,22 @@
 #include "studies/report/json/study_json.hpp"
 
-#include "engine/base/lists.hpp"
-#include "studies/report/format/json_fields.hpp"
-#include "studies/report/format/schema_builders.hpp"
+#include <algorithm>
+#include <cmath>
+
 #include "studies/report/json/parts_json.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 
 namespace nines::report {
 namespace {
 
+using NamedDifference = std::pair<NamedEstimate, const DesignDifference*>;
+
 /// Pairs each difference with a `NamedEstimate` whose key starts with `prefix`. If rates are
 /// reported per run, each yearly rate is followed by its per-run value.
-std::vector<std::pair<NamedEstimate, const DesignDifference*>> differences_as_named_estimates(
+std::vector<NamedDifference> differences_as_named_estimates(
     const std::vector<DesignDifference>& differences, const RateReportingPeriod& basis,
     const std::string& prefix) {
-  std::vector<std::pair<NamedEstimate, const DesignDifference*>> named;
+  std::vector<NamedDifference> named;
   for (const DesignDifference& d : differences) {
     named.push_back({{d.service, prefix + name_of(d.measure), d.difference}, &d});
     const auto run_key = per_run_key(name_of(d.measure));
@@ -26,51 +28,171 @@ std::vector<std::pair<NamedEstimate, const DesignDifference*>> differences_as_na
   return named;
 }
 
-Json variance_reduction_json(const DesignDifference& d) {
-  return d.variance_reduction.value_or(std::nan(""));
+void add_estimate_row(JsonFields json, const NamedEstimate& row) {
+  json.add("subject", "The service, group or objective that the value applies to",
+           row.service_or_group);
+  json.add("measure", "Name of the measure", row.measure);
+  add_estimate(json, row.estimate);
 }
 
-/// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
-/// differences that it selects are included.
-void add_estimate_lists(Json& json, const std::vector<NamedEstimate>& rows,
-                        const Assessment& estimates,
-                        const std::vector<DesignDifference>& differences, const Study* study) {
-  const auto is_reported = [&](const NamedEstimate& f) {
-    return study == nullptr || reports_measure(*study, f.measure);
-  };
-  json["estimates"] = Json::array();
-  for (const NamedEstimate& f : rows) json["estimates"].push_back(to_row(f).to_json());
-  add_design_incidents_json(json, estimates);
-  json["differences"] = Json::array();
-  for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
-    Row row = to_row(f, "service")
-                  .add("sure", d->is_significant())
-                  .add("variance_saved", variance_reduction_json(*d));
-    if (is_reported(f)) json["differences"].push_back(row.to_json());
-  }
+void add_difference_row(JsonFields json, const NamedDifference& named) {
+  const NamedEstimate& row = named.first;
+  json.add("service", "The service that the value applies to; empty for the whole topology",
+           row.service_or_group);
+  json.add("measure", "Name of the measure", row.measure);
+  add_estimate(json, row.estimate);
+  json.add("sure", "Whether the difference is significant at the requested confidence level",
+           [&] { return named.second->is_significant(); });
+  json.or_null().add("variance_saved",
+                     "Variance reduction from common random numbers: how many times more runs "
+                     "independent sampling would need",
+                     [&] { return named.second->variance_reduction; });
 }
 
-Json comparison_json_header(const Campaign& campaign, std::uint64_t runs) {
-  Json json = {
-      {"schema_version", kJsonSchemaVersion}, {"command", "compare"}, {"version", version()}};
-  json["seed"] = campaign.seed;
-  json["horizon_s"] = campaign.horizon_s;
-  json["confidence"] = campaign.confidence;
-  json["runs"] = runs;
-  return json;
+void add_design_estimates(JsonFields json, const Assessment& assessment,
+                          const std::vector<NamedEstimate>& rows,
+                          const std::vector<NamedDifference>& differences) {
+  json.add("estimates", "The estimates, one row per measure", rows, add_estimate_row);
+  add_design_findings(json, assessment);
+  json.add("differences", "Differences between this design and the first valid design", differences,
+           add_difference_row);
 }
 
-Json config_change_json(const ConfigChange& change) {
+void add_paired_campaign(JsonFields json, const Campaign& campaign) {
+  add_version(json);
+  json.add("seed", kSeedHelp, campaign.seed);
+  json.add("horizon_s", "Length of a run in seconds", campaign.horizon_s);
+  json.add("confidence", kConfidenceHelp, campaign.confidence);
+}
+
+// ---- Study -------------------------------------------------------------------------------------
+
+void add_study_design(JsonFields json, const Study& study, const EstimatedDesign& design) {
+  json.add("design", "Number of the design, starting at 1", design.index + 1);
+  json.add("label", "Human-readable name of the design",
+           [&] { return study.design_label(design.index); });
+  json.add("levels", "Values of the varied parameters, as text", [&] {
+    ByName<std::optional<std::string>> levels;
+    for (const auto& label : level_labels(study, design.index))
+      levels.emplace_back(study.factors[levels.size()].name, label);
+    return levels;
+  });
+  json.add("complete", "Whether all runs have finished", design.is_complete);
+  json.add("runs", "Number of runs", design.runs);
+  json.unless_empty().add("problem", kProblemHelp, design.invalid_reason);
+  json.unless_empty().add(
+      "simulator", "Versions of nines that simulated the design; absent if only this version did",
+      design.other_simulator_versions);
+  const Json stopped_by = design.stop_reason == StopReason::precision ? "precision" : "runs";
+  json.add_choice("stopped_by", "Why the simulation stopped; null if it has not, or has no runs",
+                  design.is_complete && design.runs > 0 ? stopped_by : Json(),
+                  {"runs", "precision", nullptr});
+  auto differences = differences_as_named_estimates(design.differences_from_reference,
+                                                    design.estimates.rate_basis, "");
+  std::erase_if(differences, [&](auto& d) { return !reports_measure(study, d.first.measure); });
+  add_design_estimates(json, design.estimates, rows_to_export(study, design), differences);
+  add_assumptions(json.when(design.has_figures()), design.estimates);
+  add_verdicts(json, design.estimates);
+}
+
+void add_factor(JsonFields json, const Factor& factor) {
+  std::vector<std::string> labels;
+  for (const FactorLevel& level : factor.levels) labels.push_back(level.label);
+  json.add("name", "Name as written in the study", factor.name);
+  json.add("levels", "Its values, as text", labels);
+}
+
+void add_study(JsonFields json, const Study& study, const Topology& topology,
+               const StudyEstimates& estimates) {
+  add_command(json, "study");
+  json.add("study", "Name of the study", study.name);
+  json.add("title", "Title of the study", study.title);
+  add_topology_identity(json, topology);
+  add_paired_campaign(json, study.campaign);
+  json.add("steady_state",
+           "Whether runs start in the steady state, and not with all components new",
+           study.campaign.steady_state);
+  json.add("uncertainty", kUncertaintyHelp,
+           study.solved_form ? study_solution_text(study) : "simulation error only");
+  json.add("complete", "Whether all runs have finished", estimates.is_complete);
+  json.add("factors", "The parameters that the study varies", study.factors, add_factor);
+  json.add("designs", "The designs, in order", estimates.designs,
+           [&](JsonFields out, const EstimatedDesign& d) { add_study_design(out, study, d); });
+}
+
+// ---- Comparison --------------------------------------------------------------------------------
+
+void add_config_change(JsonFields json, const ConfigChange& change) {
   std::string object = change.object;
   std::erase(object, '`');
-  Json json = {{"kind", change_kind_key(change)}, {"object", object}};
-  if (change.kind == ConfigChange::Kind::changed) {
-    json["key"] = change.key;
-    json["before"] = change.before.empty() ? Json() : Json(change.before);
-    json["after"] = change.after.empty() ? Json() : Json(change.after);
-  }
-  json["simulated"] = change.is_simulated;
-  return json;
+  json.add_choice("kind", "What happened to the object", change_kind_key(change), kChangeKindKeys);
+  json.add("object", "The Kubernetes object, resource or section", object);
+  const JsonFields setting = json.when(change.kind == ConfigChange::Kind::changed);
+  const auto if_set = [](const std::string& text) { return text.empty() ? nullptr : &text; };
+  setting.add("key", "The setting that changed", change.key);
+  setting.or_null().add("before", "Its old value; null if not set", if_set(change.before));
+  setting.or_null().add("after", "Its new value; null if not set", if_set(change.after));
+  json.add("simulated", "Whether either topology has the object", change.is_simulated);
+}
+
+void add_config_difference(JsonFields json, const ConfigDifference& difference) {
+  json.add("same_topology",
+           "Whether the import gives the same topology as the first design. If all do, nothing is "
+           "simulated",
+           difference.has_same_topology);
+  json.add("changes", "Settings and objects that differ from the first design", difference.changes,
+           add_config_change);
+  std::vector<std::string> dropped;
+  for (const CheckFinding& finding : difference.dropped) dropped.push_back(finding.text);
+  json.add("dropped",
+           "What requests needed in the first design and no longer reach; this fails --check",
+           dropped);
+}
+
+void add_design_origin(JsonFields json, const DesignOrigin& origin) {
+  const auto add_finding = [](JsonFields out, const CheckFinding& finding) {
+    out.add("name", "The value for --accept", finding.name);
+    out.add("text", "What changed", finding.text);
+  };
+  json.unless_empty().add("findings", "Changes that fail --check --strict until they are accepted",
+                          origin.findings, add_finding);
+  json.add_fields_of(origin.summary, add_import);
+  json.add_fields_of(origin.difference, add_config_difference);
+}
+
+/// A design of a comparison, which may be invalid or not simulated.
+struct ListedDesign {
+  std::string name;
+  std::optional<std::string> problem = {};
+  const ComparedDesign* simulated = nullptr;
+  const DesignOrigin* origin = nullptr;
+};
+
+void add_listed_design(JsonFields json, const ListedDesign& listed) {
+  const ComparedDesign none{};
+  const ComparedDesign& design = listed.simulated != nullptr ? *listed.simulated : none;
+  const Assessment& estimates = design.estimates;
+  json.add("name", "Name of the design", listed.name);
+  json.add("problem", kProblemHelp, listed.problem);
+  add_design_estimates(
+      json, estimates, flatten_estimates(estimates),
+      differences_as_named_estimates(design.differences, estimates.rate_basis, ""));
+  add_assumptions(json.when(listed.simulated != nullptr), estimates);
+  add_verdicts(json, estimates);
+  json.add_fields_of(listed.origin, add_design_origin);
+}
+
+void add_comparison(JsonFields json, const Campaign& campaign,
+                    const std::vector<ListedDesign>& designs, const std::string& stopped_by) {
+  const auto first = std::ranges::find_if(designs, &ListedDesign::simulated);
+  const bool is_simulated = first != designs.end();
+  add_command(json, "compare");
+  add_paired_campaign(json, campaign);
+  json.add("runs", "Number of runs of each design",
+           is_simulated ? first->simulated->outcome.summary.runs : 0);
+  add_interruption(json, stopped_by);
+  json.when(is_simulated).add("uncertainty", kUncertaintyHelp, "simulation error only");
+  json.add("designs", "The designs, in order", designs, add_listed_design);
 }
 
 }  // namespace
@@ -85,42 +207,14 @@ Row design_levels_row(const Study& study, std::size_t design) {
 }
 
 std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates) {
-  const Study& study = *loaded.study;
-  Json json = json_header("study", *loaded.base_topology->topology,
-                          {{{"study", study.name}, {"title", study.title}}});
-  json["seed"] = study.campaign.seed;
-  json["horizon_s"] = study.campaign.horizon_s;
-  json["confidence"] = study.campaign.confidence;
-  json["steady_state"] = study.campaign.steady_state;
-  json["uncertainty"] = study.solved_form ? study_solution_text(study) : "simulation error only";
-  json["complete"] = estimates.is_complete;
-  json["factors"] = Json::array();
-  for (const Factor& factor : study.factors) {
-    Json levels = Json::array();
-    for (const FactorLevel& level : factor.levels) levels.push_back(level.label);
-    json["factors"].push_back({{"name", factor.name}, {"levels", levels}});
-  }
-  json["designs"] = Json::array();
-  for (const EstimatedDesign& design : estimates.designs) {
-    Json entry = {{"design", design.index + 1}, {"label", study.design_label(design.index)}};
-    Row levels = design_levels_row(study, design.index);
-    levels.cells.erase(levels.cells.begin());
-    entry["levels"] = levels.to_json();
-    entry["complete"] = design.is_complete;
-    entry["runs"] = design.runs;
-    if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason.english();
-    if (!design.other_simulator_versions.empty())
-      entry["simulator"] = design.other_simulator_versions;
-    entry["stopped_by"] = !design.is_complete || design.runs == 0       ? Json(nullptr)
-                          : design.stop_reason == StopReason::precision ? Json("precision")
-                                                                        : Json("runs");
-    add_estimate_lists(entry, rows_to_export(study, design), design.estimates,
-                       design.differences_from_reference, &study);
-    if (design.has_figures()) add_assumptions_json(entry, design.estimates);
-    add_verdicts_json(entry, design.estimates);
-    json["designs"].push_back(std::move(entry));
-  }
-  return json.dump(2) + "\n";
+  return json_text([&](JsonFields json) {
+    add_study(json, *loaded.study, *loaded.base_topology->topology, estimates);
+  });
+}
+
+std::string study_export_schema() {
+  return json_schema_text("result of nines study export",
+                          [](JsonFields json) { add_study(json, {}, {}, {}); });
 }
 
 std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
@@ -161,42 +255,29 @@ std::string comparison_json(const Comparison& comparison,
                             const std::vector<SkippedInvalidDesign>& skipped,
                             const DesignOrigins& origins, const Campaign& campaign,
                             const std::string& stopped_by) {
-  Json json = comparison_json_header(campaign, comparison.designs.front().outcome.summary.runs);
-  if (was_stopped_early(comparison)) json["stopped_by"] = stopped_by;
-  json["uncertainty"] = "simulation error only";
-  json["designs"] = Json::array();
-  auto skipped_design = skipped.begin();
-  const auto add_skipped = [&] {
-    for (; skipped_design != skipped.end() && skipped_design->index == json["designs"].size();
-         ++skipped_design) {
-      json["designs"].push_back({{"name", skipped_design->name},
-                                 {"problem", skipped_design->reason},
-                                 {"estimates", Json::array()},
-                                 {"differences", Json::array()}});
-    }
-  };
+  std::vector<ListedDesign> designs;
   for (const ComparedDesign& design : comparison.designs) {
-    add_skipped();
-    Json entry = {{"name", design.name}};
-    add_estimate_lists(entry, flatten_estimates(design.estimates), design.estimates,
-                       design.differences, nullptr);
-    add_assumptions_json(entry, design.estimates);
-    add_verdicts_json(entry, design.estimates);
-    json["designs"].push_back(std::move(entry));
+    const std::size_t i = designs.size();
+    designs.push_back({design.name, {}, &design, i < origins.size() ? &origins[i] : nullptr});
   }
-  add_skipped();
-  add_design_origins_json(json["designs"], origins);
-  return json.dump(2) + "\n";
+  for (const SkippedInvalidDesign& design : skipped)
+    designs.insert(designs.begin() + static_cast<std::ptrdiff_t>(design.index),
+                   {design.name, design.reason});
+  return json_text([&](JsonFields json) {
+    add_comparison(json, campaign, designs, was_stopped_early(comparison) ? stopped_by : "");
+  });
 }
 
 std::string unsimulated_comparison_json(const DesignOrigins& origins, const Campaign& campaign) {
-  Json json = comparison_json_header(campaign, 0);
-  for (const DesignOrigin& origin : origins) {
-    json["designs"].push_back(
-        {{"name", origin.name}, {"estimates", Json::array()}, {"differences", Json::array()}});
-  }
-  add_design_origins_json(json["designs"], origins);
-  return json.dump(2) + "\n";
+  std::vector<ListedDesign> designs;
+  for (const DesignOrigin& origin : origins)
+    designs.push_back({.name = origin.name, .origin = &origin});
+  return json_text([&](JsonFields json) { add_comparison(json, campaign, designs, ""); });
+}
+
+std::string compare_output_schema() {
+  return json_schema_text("result of nines compare",
+                          [](JsonFields json) { add_comparison(json, {}, {}, ""); });
 }
 
 std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
@@ -206,7 +287,7 @@ std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
     rows.push_back(Row()
                        .add("design", design)
                        .add(csv_row(f, dataframe_csv))
-                       .add("variance_saved", variance_reduction_json(d)));
+                       .add("variance_saved", d.variance_reduction.value_or(std::nan(""))));
   };
   add("", {}, {});
   for (const ComparedDesign& design : comparison.designs) {
@@ -218,55 +299,6 @@ std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
     }
   }
   return format_csv(rows);
-}
-
-void add_design_origins_json(Json& designs, const DesignOrigins& origins) {
-  auto origin = origins.begin();
-  for (Json& design : designs) {
-    if (design.contains("problem") || origin == origins.end()) continue;
-    const auto& [name, summary, difference, findings, accepted, omitted, costs] = *origin++;
-    for (const CheckFinding& finding : findings) {
-      if (!design.contains("findings")) design["findings"] = Json::array();
-      design["findings"].push_back({{"name", finding.name}, {"text", finding.text}});
-    }
-    if (summary) design["import"] = import_summary_json(*summary);
-    if (!difference) continue;
-    design["same_topology"] = difference->has_same_topology;
-    design["changes"] = Json::array();
-    for (const ConfigChange& change : difference->changes)
-      design["changes"].push_back(config_change_json(change));
-    design["dropped"] = Json::array();
-    for (const CheckFinding& finding : difference->dropped)
-      design["dropped"].push_back(finding.text);
-  }
-}
-
-Json design_origin_schemas() {
-  Json kinds = Json::array();
-  for (const char* const key : kChangeKindKeys) kinds.push_back(key);
-  const Json change = object_schema_of(
-      {{"kind", with_description({{"enum", kinds}}, "What happened to the object")},
-       {"object", with_description(kStringType, "The Kubernetes object, resource or section")},
-       {"simulated", with_description(kBooleanType, "Whether either topology has the object")}},
-      {{"key", with_description(kStringType, "The setting that changed")},
-       {"before", with_description(nullable(kStringType), "Its old value; null if not set")},
-       {"after", with_description(nullable(kStringType), "Its new value; null if not set")}});
-  const Json finding =
-      object_schema_of({{"name", with_description(kStringType, "The value for --accept")},
-                        {"text", with_description(kStringType, "What changed")}});
-  return {
-      {"import", import_summary_schema()},
-      {"findings", with_description(array_schema_of(finding),
-                                    "Changes that fail --check --strict until they are accepted")},
-      {"same_topology",
-       with_description(kBooleanType,
-                        "Whether the import gives the same topology as the first design. If "
-                        "all do, nothing is simulated")},
-      {"changes", with_description(array_schema_of(change),
-                                   "Settings and objects that differ from the first design")},
-      {"dropped", with_description(array_schema_of(kStringType),
-                                   "What requests needed in the first design and no longer "
-                                   "reach; this fails --check")}};
 }
 
 }  // namespace nines::report

@@ -1,7 +1,6 @@
 // The results of studies and comparisons as JSON and CSV.
 #pragma once
 
-#include "engine/base/json.hpp"
 #include "studies/report/study/study_output.hpp"
 
 namespace nines::report {
@@ -21,18 +20,10 @@ std::string comparison_json(const Comparison& comparison,
 std::string unsimulated_comparison_json(const DesignOrigins& origins, const Campaign& campaign);
 std::string comparison_csv(const Comparison& comparison, bool dataframe_csv);
 
-/// These functions return the JSON Schemas of the outputs that list designs.
 std::string compare_output_schema();
-std::string plan_output_schema();
 std::string study_export_schema();
 
-std::string trace_output_schema();
 /// Returns a row with the design's 1-based number and its level of each factor.
 Row design_levels_row(const Study& study, std::size_t design);
-
-/// Adds the keys of imported designs to the list "designs" of the JSON output.
-void add_design_origins_json(Json& designs, const DesignOrigins& origins);
-/// Returns the schemas of these keys, by key.
-Json design_origin_schemas();
 
 }  // namespace nines::report

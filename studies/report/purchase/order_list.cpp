@@ -5,7 +5,6 @@
 #include <functional>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/format/json_fields.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/purchase_formatter.hpp"
 #include "studies/report/study/study_output.hpp"
@@ -24,24 +23,6 @@ std::vector<PartCosts> dearest_first(std::vector<PartCosts> parts) {
     return std::pair(part.upfront, part.running_costs);
   });
   return parts;
-}
-
-std::vector<PartCosts> ordered_parts(const PurchaseAnalysis& purchase) {
-  if (!purchase.chosen_index) return {};
-  return dearest_first(purchase.designs[*purchase.chosen_index].costs.parts);
-}
-
-/// An autoscaled part is ordered when it is needed, so only the mean of the first day is known.
-Row order_row(const PurchaseAnalysis& purchase, const PartCosts& part) {
-  return {{{"model", part_label(Localiser(Language::english), part)},
-           {"quantity", part.quantity_to_buy()},
-           {"owned", part.owned_quantity},
-           {"on_demand", part.is_on_demand},
-           {"unit_price", part.unit_price},
-           {"price", part.upfront},
-           {"unit_running_cost_per_year", part.unit_running_cost_per_year},
-           {"currency", purchase.currency},
-           {"placeholder", part.is_placeholder}}};
 }
 
 std::size_t quantity_among(const Localiser& i18n, const PartCosts& part,
@@ -151,6 +132,11 @@ CandidateDesign unsimulated_design(const Topology& topology) {
 
 }  // namespace
 
+std::vector<PartCosts> ordered_parts(const PurchaseAnalysis& purchase) {
+  if (!purchase.chosen_index) return {};
+  return dearest_first(purchase.designs[*purchase.chosen_index].costs.parts);
+}
+
 std::string part_label(const Localiser& i18n, const PartCosts& part) {
   const std::string& name = part.title.empty() ? part.name : part.title;
   return part.kind == PartCosts::Kind::spare  ? i18n("Spares ({})", name)
@@ -208,18 +194,6 @@ std::string order_text(const PurchaseAnalysis& purchase, const AnsiStyle& style)
   TextTable table(rows.front());
   for (std::size_t i = 1; i < rows.size(); ++i) table.add_row(rows[i]);
   return "\n" + table.render(style);
-}
-
-std::string order_csv(const PurchaseAnalysis& purchase) {
-  std::vector<Row> rows{order_row(purchase, {})};
-  for (const PartCosts& part : ordered_parts(purchase)) rows.push_back(order_row(purchase, part));
-  return format_csv(rows);
-}
-
-void add_order_json(const PurchaseAnalysis& purchase, Json& plan) {
-  if (purchase.chosen_index) plan["order"] = Json::array();
-  for (const PartCosts& part : ordered_parts(purchase))
-    plan["order"].push_back(order_row(purchase, part).to_json());
 }
 
 SummaryLines neighbour_notes(const Localiser& i18n, const PurchaseAnalysis& purchase) {

@@ -1,7 +1,6 @@
 // The order list of a plan: what to buy, at what price, and how the nearest alternatives differ.
 #pragma once
 
-#include "engine/base/json.hpp"
 #include "studies/planning/purchase/purchase.hpp"
 #include "studies/report/summary/summary.hpp"
 
@@ -14,14 +13,13 @@ std::vector<std::string> things_to_buy(const Localiser& i18n, std::vector<PartCo
 /// Names a design that is not simulated yet: "77,200 EUR: 4 × large, 12 × ssd-8".
 std::string candidate_text(const Localiser& i18n, const Topology& topology);
 
+/// Returns the parts of the chosen design, the dearest first; none if no design was chosen.
+std::vector<PartCosts> ordered_parts(const PurchaseAnalysis& purchase);
 /// The cells of the order list: a heading, a row for each part, and the total. Empty if no design
 /// was chosen.
 std::vector<std::vector<std::string>> order_rows(const Localiser& i18n,
                                                  const PurchaseAnalysis& purchase);
 std::string order_text(const PurchaseAnalysis& purchase, const AnsiStyle& style);
-std::string order_csv(const PurchaseAnalysis& purchase);
-/// Adds the key "order", if a design was chosen.
-void add_order_json(const PurchaseAnalysis& purchase, Json& plan);
 
 /// Says what the next cheaper and the next safer design cost and change.
 SummaryLines neighbour_notes(const Localiser& i18n, const PurchaseAnalysis& purchase);

@@ -6,12 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
 #include "models/measures/service_hours.hpp"
-#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
-#include "studies/report/json/study_json.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/study/study_output.hpp"
@@ -21,25 +18,6 @@
 
 namespace nines::report {
 namespace {
-
-/// `d.cost_per_year` may come from a comparison with the chosen design, and so differ from the
-/// design's own estimate. The interval keeps the margins of that estimate around both values.
-Estimate yearly_cost(const DesignAssessment& d) {
-  const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
-  const double shift = d.cost_per_year - cost.value;
-  return {d.cost_per_year, std::max(0.0, cost.low + std::min(0.0, shift)),
-          cost.high + std::max(0.0, shift)};
-}
-
-/// Returns the bounds that apply to all services, each followed by its per-service overrides.
-std::vector<MeasureBound> bounds_and_service_overrides(const PlanSettings& plan) {
-  std::vector<MeasureBound> all;
-  for (const MeasureBound& bound : plan.bounds) {
-    if (!bound.applies_only_to_listed_services()) all.push_back(bound);
-    append(all, bound.service_overrides);
-  }
-  return all;
-}
 
 /// Returns the tolerance, which all bounds share, as a percentage of the limit (or of 1 - limit).
 double bound_tolerance_percent(const PlanSettings& plan) {
@@ -53,23 +31,6 @@ double bound_tolerance_percent(const PlanSettings& plan) {
 
 std::string price_text(const Estimates& estimates, double value) {
   return format_money(value) + (estimates.costs ? " " + estimates.costs->currency : "");
-}
-
-Json objectives_json(const DesignAssessment& d) {
-  Json all = Json::array();
-  for (const ObjectiveResult& o : d.objectives) {
-    Json entry = {{"measure", o.measure}, {o.is_minimum ? "at_least" : "at_most", o.limit}};
-    if (o.mean) entry["mean"] = estimate_json(*o.mean);
-    if (o.share_of_years_met) entry["met_in_years"] = estimate_json(*o.share_of_years_met);
-    if (o.share_of_windows_met) {
-      entry["window_s"] = o.window_s;
-      entry["met_in_windows"] = estimate_json(*o.share_of_windows_met);
-    }
-    if (o.required_share > 0) entry["required_share"] = o.required_share;
-    entry["verdict"] = key_of(o.verdict);
-    all.push_back(std::move(entry));
-  }
-  return all;
 }
 
 /// True if the design's availability is judged per SLO window, so that whole years say nothing.
@@ -86,14 +47,6 @@ std::string periods_text(const ObjectiveResult& o, double share) {
          (o.share_of_windows_met ? slo_windows_text(i18n, o.window_s)
           : o.counts_runs        ? "runs"
                                  : "years");
-}
-
-/// Returns the share of years that meet the availability objective, or nullopt if there is none.
-std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessment& d) {
-  for (const ObjectiveResult& o : d.objectives) {
-    if (o.mean && o.share_of_years_met) return o.share_of_years_met;
-  }
-  return std::nullopt;
 }
 
 std::string overload_text(const OverloadCause& cause) {
@@ -156,42 +109,6 @@ bool misses_availability(const DesignAssessment& d) {
          std::ranges::any_of(d.objectives, [](const ObjectiveResult& o) {
            return o.measure == "unavailability" && o.mean && o.mean->low > o.limit;
          });
-}
-
-/// Explains the verdict on a design in a few words.
-std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
-                           const PurchaseAnalysis& purchase) {
-  if (d.status == DesignStatus::not_shown ||
-      (d.status == DesignStatus::feasible &&
-       purchase.designs[d.design_index].verdict() != Verdict::met))
-    return purchase.designs[d.design_index].verdict() == Verdict::missed ? "MISSED" : "NOT SHOWN";
-  const std::string overload = allowed_overload_text(d);
-  switch (d.status) {
-    case DesignStatus::feasible:
-      if (d.objectives.empty() && d.estimates.rules.empty())
-        return result.is_conclusive ? "the cheapest" : "undecided";
-      return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
-    case DesignStatus::infeasible:
-      if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason.english();
-      return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
-                                                        : missed_objective_text(d);
-    case DesignStatus::costs_more: {
-      if (misses_availability(d)) return "misses availability";
-      const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
-      if (extra_cost >=
-          std::max(result.cost_tolerance_per_year, 1e-9 * std::fabs(d.cost_per_year))) {
-        return fmt::format("costs {} more", price_text(d.estimates, extra_cost));
-      }
-      const bool is_down_longer =
-          result.chosen_index &&
-          d.unavailability > result.designs[*result.chosen_index].unavailability;
-      return is_down_longer ? "same cost, more downtime" : "same cost, within the tolerance";
-    }
-    case DesignStatus::not_shown:
-    case DesignStatus::undecided:
-      break;
-  }
-  return result.is_conclusive ? "" : "undecided";
 }
 
 /// States the length of a run, and notes if one-off events occur only once in a multi-year run.
@@ -446,82 +363,70 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
 
 }  // namespace
 
+Estimate yearly_cost(const DesignAssessment& d) {
+  const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
+  const double shift = d.cost_per_year - cost.value;
+  return {d.cost_per_year, std::max(0.0, cost.low + std::min(0.0, shift)),
+          cost.high + std::max(0.0, shift)};
+}
+
+std::vector<MeasureBound> bounds_and_service_overrides(const PlanSettings& plan) {
+  std::vector<MeasureBound> all;
+  for (const MeasureBound& bound : plan.bounds) {
+    if (!bound.applies_only_to_listed_services()) all.push_back(bound);
+    append(all, bound.service_overrides);
+  }
+  return all;
+}
+
+std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessment& d) {
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.mean && o.share_of_years_met) return o.share_of_years_met;
+  }
+  return std::nullopt;
+}
+
+std::string verdict_reason(const DesignAssessment& d, const PlanResult& result,
+                           const PurchaseAnalysis& purchase) {
+  if (d.status == DesignStatus::not_shown ||
+      (d.status == DesignStatus::feasible &&
+       purchase.designs[d.design_index].verdict() != Verdict::met))
+    return purchase.designs[d.design_index].verdict() == Verdict::missed ? "MISSED" : "NOT SHOWN";
+  const std::string overload = allowed_overload_text(d);
+  switch (d.status) {
+    case DesignStatus::feasible:
+      if (d.objectives.empty() && d.estimates.rules.empty())
+        return result.is_conclusive ? "the cheapest" : "undecided";
+      return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
+    case DesignStatus::infeasible:
+      if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason.english();
+      return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
+                                                        : missed_objective_text(d);
+    case DesignStatus::costs_more: {
+      if (misses_availability(d)) return "misses availability";
+      const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
+      if (extra_cost >=
+          std::max(result.cost_tolerance_per_year, 1e-9 * std::fabs(d.cost_per_year))) {
+        return fmt::format("costs {} more", price_text(d.estimates, extra_cost));
+      }
+      const bool is_down_longer =
+          result.chosen_index &&
+          d.unavailability > result.designs[*result.chosen_index].unavailability;
+      return is_down_longer ? "same cost, more downtime" : "same cost, within the tolerance";
+    }
+    case DesignStatus::not_shown:
+    case DesignStatus::undecided:
+      break;
+  }
+  return result.is_conclusive ? "" : "undecided";
+}
+
 std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
   return plan_header_text(loaded, result, style, elapsed_s) +
          chosen_design_text(study, result, purchase, style) + unmet_text(study, purchase, style) +
          purchase_text(study, purchase, style) + designs_table_text(study, result, purchase, style);
-}
-
-std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
-                      const PurchaseAnalysis& purchase, const std::string& design_path) {
-  const Study& study = *loaded.study;
-  Json json = json_header("plan", *loaded.base_topology->topology, Row().add("study", study.name));
-  json["seed"] = study.campaign.seed;
-  json["horizon_s"] = result.horizon.length_s();
-  json["confidence"] = study.plan_settings.confidence;
-  json["sure"] = result.is_conclusive;
-  json["chosen"] = result.chosen_index ? Json(*result.chosen_index + 1) : Json(nullptr);
-  if (!design_path.empty()) json["design_file"] = design_path;
-  json["runs"] = result.total_runs;
-  json["objectives"] = Json::array();
-  for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {
-    Json entry = {{"measure", bound.measure},
-                  {bound.is_minimum ? "at_least" : "at_most", bound.limit},
-                  {"tolerance", bound.tolerance}};
-    if (!bound.service_name.empty()) entry["service"] = bound.service_name;
-    json["objectives"].push_back(std::move(entry));
-  }
-  json["designs"] = Json::array();
-  for (const DesignAssessment& d : result.designs) {
-    Json entry = {{"design", d.design_index + 1},
-                  {"label", study.design_label(d.design_index)},
-                  {"verdict", key_of(purchase.designs[d.design_index].verdict())},
-                  {"runs", d.runs},
-                  {"on_front", d.is_pareto_optimal},
-                  {"cost_per_year", nullptr},
-                  {"unavailability", nullptr}};
-    entry["reason"] = result.chosen_index == d.design_index && result.is_conclusive
-                          ? "chosen"
-                          : verdict_reason(d, result, purchase);
-    if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason.english();
-    if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
-    if (d.yearly_cost_above_chosen_design)
-      entry["costs_more_by_per_year"] = *d.yearly_cost_above_chosen_design;
-    if (d.share_of_runs_meeting_availability)
-      entry["availability_met_in_runs"] = *d.share_of_runs_meeting_availability;
-    if (d.runs > 0 && d.estimates.costs) entry["cost_per_year"] = estimate_json(yearly_cost(d));
-    for (const ServiceEstimates& s : d.estimates.services) {
-      if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
-      entry["unavailability"] = estimate_json(s.unavailability);
-    }
-    if (d.runs > 0) entry["objectives"] = objectives_json(d);
-    if (may_lack_rare_causes(d.estimates)) entry["rare_causes_may_be_missing"] = true;
-    json["designs"].push_back(std::move(entry));
-  }
-  add_purchase_json(purchase, json);
-  return json.dump(2) + "\n";
-}
-
-std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result,
-                     const PurchaseAnalysis& purchase) {
-  const Study& study = *loaded.study;
-  const auto row_of = [&](const DesignAssessment& d) {
-    const std::optional<Estimate> met = share_of_years_meeting_availability(d);
-    return design_levels_row(study, d.design_index)
-        .add({{{"verdict", key_of(purchase.designs[d.design_index].verdict())},
-               {"chosen", result.chosen_index == d.design_index},
-               {"on_front", d.is_pareto_optimal},
-               {"runs", d.runs},
-               {"cost_per_year", d.cost_per_year},
-               {"unavailability", d.unavailability},
-               {"availability_met_in_years", met ? Json(met->value) : Json()},
-               {"rare_causes_may_be_missing", may_lack_rare_causes(d.estimates)}}});
-  };
-  std::vector<Row> rows{row_of({})};
-  for (const DesignAssessment& d : result.designs) rows.push_back(row_of(d));
-  return format_csv(rows);
 }
 
 }  // namespace nines::report

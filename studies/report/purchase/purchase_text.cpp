@@ -3,14 +3,10 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/objective_label.hpp"
-#include "studies/report/json/parts_json.hpp"
 #include "studies/report/purchase/design_notes.hpp"
 #include "studies/report/purchase/order_list.hpp"
 #include "studies/report/summary/assumed.hpp"
-#include "studies/report/summary/incident_output.hpp"
-#include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -138,45 +134,6 @@ std::string typical_choice_text(const Study& study, const PurchaseAnalysis& purc
   return lines.empty() ? "" : "\n" + summary_lines_text(lines, style);
 }
 
-Json texts_json(const std::vector<std::string>& texts) {
-  Json all = Json::array();
-  for (const std::string& text : texts) all.push_back(text);
-  return all;
-}
-
-Json search_json(const PurchaseAnalysis& purchase) {
-  const SearchSummary& search = *purchase.search;
-  const std::optional<std::size_t> redundant = purchase.cheapest_without_spof();
-  Json steps = Json::array();
-  for (const std::vector<Message>& of_design : search.steps_by_design)
-    steps.push_back(texts_json(in_english(of_design)));
-  return {
-      {"designs", search.simulated_design_count},
-      {"complete", search.is_complete},
-      {"unpriced", texts_json(search.unpriced)},
-      {"invalid_designs", search.invalid_design_count},
-      {"invalid_changes", texts_json(in_english(search.invalid_changes))},
-      {"not_tried", texts_json(in_english(search.not_tried))},
-      {"decided_by",
-       texts_json(purchase.chosen_index
-                      ? in_english(search.smaller_sizes_by_design[*purchase.chosen_index].reasons)
-                      : std::vector<std::string>{})},
-      {"steps", steps},
-      {"cheapest_without_spof", redundant ? Json(*redundant + 1) : Json(nullptr)}};
-}
-
-Json lifetime_costs_json(const LifetimeCosts& c) {
-  return {{"buy", c.capital},
-          {"buy_now", c.upfront},
-          {"residual_value", c.residual_value},
-          {"run", c.running_costs},
-          {"repairs", estimate_json(c.repairs)},
-          {"downtime", estimate_json(c.downtime)},
-          {"failed_requests", estimate_json(c.failed_requests)},
-          {"lost_data", estimate_json(c.data_loss_cost)},
-          {"all", estimate_json(c.total)}};
-}
-
 }  // namespace
 
 std::vector<const Assumption*> assumptions_behind_choice(const TypicalChoice& typical) {
@@ -199,52 +156,6 @@ std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
          lifetime_costs_text(purchase, purchase.designs[*purchase.chosen_index], style) +
          (purchase.is_conclusive ? break_even_text(study, purchase, style) : "") +
          sensitivity_text(study, purchase, style);
-}
-
-void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
-  if (purchase.chosen_index) plan["spofs"] = texts_json(purchase.spofs);
-  add_order_json(purchase, plan);
-  if (purchase.search) plan["search"] = search_json(purchase);
-  if (!purchase.chosen_or_closest_design_index) return;
-  if (!purchase.chosen_index) plan["closest"] = *purchase.chosen_or_closest_design_index + 1;
-  add_assumptions_json(plan, purchase.checked_assessment());
-  add_design_incidents_json(plan, purchase.checked_assessment());
-  add_verdicts_json(plan, purchase.checked_assessment());
-  plan["verdict"] = key_of(purchase.designs[*purchase.chosen_or_closest_design_index].verdict());
-  if (const std::optional<TypicalChoice>& typical = purchase.typical_choice) {
-    const auto chosen = typical->is_different ? typical->chosen_index : purchase.chosen_index;
-    plan["chosen_with_typical_values"] = chosen ? Json(*chosen + 1) : Json(nullptr);
-  }
-  plan["lifetime_s"] = purchase.asset_lifetime_s;
-  plan["currency"] = purchase.currency;
-  for (const CandidateDesign& design : purchase.designs) {
-    if (!design.has_estimates()) continue;
-    Json& entry = plan["designs"].at(design.assessment.design_index);
-    entry["lifetime_costs"] = lifetime_costs_json(design.costs);
-    if (design.break_even_downtime_price)
-      entry["break_even_per_hour"] = estimate_json(*design.break_even_downtime_price);
-    if (design.year_forecasts.empty()) continue;
-    entry["years"] = Json::array();
-    for (const YearForecast& year : design.year_forecasts) {
-      Json year_json = {{"paid", year.spending},
-                        {"lost", year.monetary_losses},
-                        {"downtime_s", estimate_json(year.all_hours_downtime_s)}};
-      entry["years"].push_back(std::move(year_json));
-    }
-  }
-  Json trials = Json::array();
-  for (const InputAssumption& a : purchase.assumptions) {
-    for (const SensitivityTrial& trial : a.sensitivity_trials) {
-      Json entry = {{"path", a.input.key_path},
-                    {"text", a.input.text_as_written},
-                    {"tried", trial.input_value_text},
-                    {"chosen", trial.chosen_index ? Json(*trial.chosen_index + 1) : Json(nullptr)},
-                    {"sure", trial.is_conclusive}};
-      if (!trial.threshold_text.empty()) entry["changes_at"] = trial.threshold_text;
-      trials.push_back(std::move(entry));
-    }
-  }
-  if (!purchase.assumptions.empty()) plan["doubts"] = std::move(trials);
 }
 
 }  // namespace nines::report

@@ -2,7 +2,7 @@
 #include <QMessageBox>
 #include <QTimer>
 
-#include "studies/report/purchase/order_list.hpp"
+#include "studies/report/json/plan_json.hpp"
 #include "studies/simulation/exact/exact.hpp"
 #include "tests/gui/plan/user_input.hpp"
 #include "topologies/features/objectives/costs.hpp"
