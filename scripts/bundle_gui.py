@@ -10,10 +10,9 @@ from pathlib import Path
 
 from third_party_licences import PREFIX, linked_packages, notice, packages_with
 
-PROGRAMS = ["nines-gui", "nines-figures"]
 # Wayland desktops and WSL show an X11 program too. ibus is the input method for Korean.
 PLUGINS = ["platforms/libqxcb.so", "platforms/libqoffscreen.so", "imageformats/libqgif.so",
-           "imageformats/libqjpeg.so", "imageformats/libqsvg.so", "iconengines/libqsvgicon.so",
+           "imageformats/libqjpeg.so",
            "platforminputcontexts/libcomposeplatforminputcontextplugin.so",
            "platforminputcontexts/libibusplatforminputcontextplugin.so"]
 FONTS = ["NotoSansCJKkr-VF.ttf", "DejaVuSans.ttf", "SourceCodePro-Regular.ttf",
@@ -44,7 +43,7 @@ export XKB_CONFIG_ROOT="${XKB_CONFIG_ROOT:-$root/lib/nines/xkb}"
 export XLOCALEDIR="${XLOCALEDIR:-$root/lib/nines/locale}"
 export QT_NO_SYNTHESIZED_BOLD=1 # Qt would embolden the bold of a variable font again
 case ${QT_QPA_PLATFORM:-} in wayland*) unset QT_QPA_PLATFORM ;; esac # only X11 is bundled
-exec "$root/libexec/PROGRAM" "$@"
+exec "$root/libexec/nines-gui" "$@"
 """
 
 
@@ -80,11 +79,10 @@ def main() -> None:
     root = Path(sys.argv[1]).resolve()
     bundle = Bundle(root)
     (root / "libexec").mkdir()
-    for name in PROGRAMS:
-        launcher = root / "bin" / name
-        bundle.use_bundled_libraries(launcher.rename(root / "libexec" / name))
-        launcher.write_text(LAUNCHER.replace("PROGRAM", name))
-        launcher.chmod(0o755)
+    launcher = root / "bin/nines-gui"
+    bundle.use_bundled_libraries(launcher.rename(root / "libexec/nines-gui"))
+    launcher.write_text(LAUNCHER)
+    launcher.chmod(0o755)
     (root / "libexec/qt.conf").write_text(QT_CONF)
     for name in PLUGINS:
         plugin = bundle.copy(PREFIX / "lib/qt6/plugins" / name, f"plugins/{name}")
@@ -97,8 +95,8 @@ def main() -> None:
         bundle.copy(PREFIX / "share/X11" / name, name)
     packages = sorted({*linked_packages(), *packages_with(bundle.originals)})
     (root / "THIRD-PARTY-LICENSES").write_text(
-        "This archive contains these libraries and fonts. nines-gui and nines-figures use\n"
-        "Qt Charts, and are therefore under the GPL 3, whose text is below.\n\n"
+        "This archive contains these libraries and fonts. nines-gui uses\n"
+        "Qt Charts, and is therefore under the GPL 3, whose text is below.\n\n"
         + "\n".join(map(notice, packages)), encoding="utf-8")
 
 

@@ -57,7 +57,7 @@ make_archives() {
   pack "$root"
 
   mv "$root" "$gui_root"
-  in_toolchain "building the GUI" cmake --build "$portable" --target nines-gui nines-figures
+  in_toolchain "building the GUI" cmake --build "$portable" --target nines-gui
   in_toolchain "installing" cmake --install "$portable" --prefix "$gui_root" --component gui --strip
   quietly "adding Qt" "$toolchain/bin/python" -B scripts/bundle_gui.py "$gui_root"
   pack "$gui_root"

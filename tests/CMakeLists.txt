@@ -229,6 +229,8 @@ add_label(slow check.Examples search.Plan search.Outputs search.Steps search.Opt
 add_library(nines_without_mpi OBJECT ../studies/sweeps/mpi_session.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies nines_cold)
 add_dependencies(study_tests nines_without_mpi)
+nines_test(report_tests LABEL reports TESTS studies/report/study/study_report)
+add_dependencies(report_tests nines)
 nines_test(verdict_tests LABEL reference TESTS studies/report studies/simulation/assessment
   LIBRARIES nines_cli)
 add_dependencies(verdict_tests nines)
@@ -298,7 +300,6 @@ nines_test(cli_tests LABEL cli TESTS studies/interfaces/cli LIBRARIES fmt::fmt n
 add_dependencies(cli_tests nines)
 
 if(NINES_GUI)
-  nines_test(report_tests LABEL reports TESTS gui/charts/report)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_cold nines_test_paths Qt6::Test
     GTest::gtest)
@@ -319,7 +320,7 @@ if(NINES_GUI)
   take_tests(sources gui)
   add_executable(gui_tests gui/main.cpp ${sources})
   target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths)
-  add_dependencies(gui_tests nines nines-gui nines-figures)
+  add_dependencies(gui_tests nines nines-gui)
   add_dependencies(quick_tests gui_tests)
   add_dependencies(long_tests nines_driven)
   # One process for each suite: a window takes longer to start than most tests to run.
@@ -347,8 +348,6 @@ if(NINES_GUI)
     PROPERTIES LABELS "gui;unsanitized" COST 100)
   add_label(slow gui.DesignReview gui.Keyboard gui.LessonCitations gui.PurchasePlanning
     gui.PurchaseWalkthrough gui.Rendering gui.UnderX)
-
-  add_dependencies(report_tests nines nines-figures)
 
   if(NINES_BENCHMARKS)
     add_executable(nines_gui_bench bench/gui_bench.cpp)

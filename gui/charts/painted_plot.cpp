@@ -1,22 +1,44 @@
 #include "gui/charts/painted_plot.hpp"
 
+#include <QPainterPath>
+
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
+namespace {
 
-report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& area,
-                      YAxis y_axis) {
+QPainterPath path_along(const Polyline& points) {
+  QPolygonF polygon;
+  for (const Point at : points) polygon << QPointF(at.x, at.y);
+  QPainterPath path;
+  path.addPolygon(polygon);
+  return path;
+}
+
+}  // namespace
+
+report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& area) {
   constexpr PaintedPage::TextStyle kTickStyle{FontSize::caption, &Theme::muted_text};
   const auto tick_width = [&](const std::string& text) {
     return PaintedPage::text_width(to_qstring(text), kTickStyle);
   };
-  report::Plot plot(
-      chart, area, ui_localiser(),
-      {static_cast<double>(line_height(FontSize::caption)), tick_width, y_axis == YAxis::shown});
+  report::Plot plot(chart, area, ui_localiser(),
+                    {static_cast<double>(line_height(FontSize::caption)), tick_width});
   const Theme& theme = page.theme();
   for (const Box& line : plot.grid_lines) page.add_horizontal_rule({line.x, line.y}, line.width);
   for (const auto& [box, color] : plot.bars)
-    page.add_filled_rect(to_qrect(box), theme.color_of(color));
+    page.add_filled_rect(to_qrect(box).adjusted(1, 0, -1, 0), theme.color_of(color));
+  page.add_custom_drawing(
+      to_qrect(area), [bands = plot.bands, curves = plot.curves, theme](QPainter& painter) {
+        painter.setRenderHint(QPainter::Antialiasing);
+        for (const report::Plot::Curve& band : bands) {
+          QColor color = theme.color_of(band.color);
+          color.setAlphaF(0.22F);
+          painter.fillPath(path_along(band.points), color);
+        }
+        for (const report::Plot::Curve& curve : curves)
+          painter.strokePath(path_along(curve.points), QPen(theme.color_of(curve.color), 2));
+      });
   for (const Box& line : plot.axis_lines)
     page.add_filled_rect(to_qrect(line).adjusted(-0.5, 0, 0.5, 1), theme.border);
   for (const Box& line : plot.reference_lines) {

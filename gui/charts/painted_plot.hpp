@@ -6,9 +6,8 @@
 
 namespace nines::gui {
 
-enum class YAxis : unsigned char { shown, hidden };
-
-/// Adds the axes, bars and reference lines of `chart`, without its titles. Returns the layout.
-report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& area, YAxis y_axis);
+/// Adds the axes, bands, bars, curves and reference lines of `chart`, without its titles. Returns
+/// the layout.
+report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& area);
 
 }  // namespace nines::gui

@@ -143,8 +143,8 @@ void lay_out_design_chart(PaintedPage& page, double height, const PurchaseAnalys
                                    .height();
   const double top = page.add_text(title, kSmallLabelStyle, {}, page.width()).bottom() + 12;
   const Box box{56, top, page.width() - 56, std::max(120.0, height - top - 40 - legend_height)};
-  const report::Plot plot = add_plot(page, cost_and_downtime_axes(purchase),
-                                     {box.x, box.y, box.width - 24, box.height}, YAxis::shown);
+  const report::Plot plot =
+      add_plot(page, cost_and_downtime_axes(purchase), {box.x, box.y, box.width - 24, box.height});
   LabelPlacer placer(box, 14.0, LabelPlacer::Preference::beside);
   for (const Box& line : plot.reference_lines) placer.reserve({line.x, line.y - 1, line.width, 2});
   std::vector<Point> centers;

@@ -11,7 +11,6 @@
 #include "gui/results/stat_panels.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/format/cause_phrases.hpp"
-#include "studies/report/summary/downtime_histogram.hpp"
 
 namespace nines::gui {
 namespace {
@@ -31,19 +30,16 @@ double add_heading(PaintedPage& page, PageColumn column, const QString& title,
          kHeadingGap;
 }
 
-double add_downtime_histogram(PaintedPage& page, PageColumn column, const report::Chart& chart,
-                              const report::DowntimeHistogram& histogram) {
+double add_downtime_curve(PaintedPage& page, PageColumn column, const report::Chart& chart) {
+  constexpr double kTickWidth = 44.0;
   const report::Plot plot =
-      add_plot(page, chart, {column.x, column.y, column.width, 124}, YAxis::hidden);
-  const double bin_width = column.width / report::DowntimeHistogram::kBinCount;
-  for (std::size_t bin = 0; bin < histogram.counts.size(); ++bin) {
-    const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
-    const QString from = format_duration(from_s);
-    page.add_hotspot({plot.point(from_s, 0).x, column.y, bin_width, plot.area.height},
-                     (bin + 1 == histogram.counts.size()
-                          ? Results::tr("over %1").arg(from)
-                          : format_range(from, format_duration(from_s + histogram.bin_width_s))) +
-                         ": " + format_rounded_integer(histogram.counts[bin]));
+      add_plot(page, chart, {column.x + kTickWidth, column.y, column.width - kTickWidth - 12, 124});
+  const std::vector<report::LineSeries::Point>& points = chart.lines.front().points;
+  const double width = plot.area.width / static_cast<double>(points.size() - 1);
+  for (const auto& [downtime_s, share] : points) {
+    page.add_hotspot({plot.point(downtime_s, 0).x - width / 2, column.y, width, plot.area.height},
+                     Results::tr("over %1").arg(format_duration(downtime_s)) + ": " +
+                         format_whole_percent(share));
   }
   return plot.area.bottom() + 28;
 }
@@ -100,21 +96,18 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
   const QString run_count =
       format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
-  const report::DowntimeHistogram histogram =
-      report::make_downtime_histogram(snapshot.report(), ui_language(), snapshot.service_index);
   const report::Chart chart = report::make_downtime_histogram_chart(
       snapshot.report(), ui_language(), snapshot.service_index);
   QString subtitle = is_yearly ? Results::tr("distribution over %1 simulated years").arg(run_count)
                                : Results::tr("distribution over %1 runs").arg(run_count);
-  std::string title = report::downtime_histogram_title(snapshot.report(), ui_language());
+  const bool has_curve = !outages_are_rare && !chart.empty();
   if (outages_are_rare) {
     subtitle = is_yearly ? Results::tr("most years have no outage")
                          : Results::tr("most runs have no outage");
-  } else if (histogram.windows) {
-    title = chart.title;
-    subtitle = to_qstring(histogram.windows->subtitle);
+  } else if (has_curve) {
+    subtitle = to_qstring(chart.y.title + "; " + chart.subtitle);
   }
-  double y = add_heading(page, column, to_qstring(title), subtitle);
+  double y = add_heading(page, column, to_qstring(chart.title), subtitle);
   const auto add_line = [&](const QString& one_in, const QString& description) {
     const QString frequency =
         (is_yearly ? Results::tr("1 year in %1") : Results::tr("1 run in %1")).arg(one_in);
@@ -132,15 +125,8 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
       add_line(to_qstring(report::format_two_significant_digits(1.0 / outage_probability)),
                Results::tr("has an outage"));
     }
-  } else {
-    if (!histogram.slo_note.empty()) {
-      y = page.add_text(to_qstring(histogram.slo_note), kSubtitleStyle, {column.x, y - kHeadingGap},
-                        column.width)
-              .bottom() +
-          kHeadingGap;
-    }
-    y = add_downtime_histogram(page, {column.x, y, column.width}, chart, histogram);
   }
+  if (has_curve) y = add_downtime_curve(page, {column.x, y, column.width}, chart);
   const Quantiles& q = s.downtime_quantiles_s;
   for (const auto& [one_in, quantile] :
        {std::pair(2, q.p50), std::pair(20, q.p95), std::pair(100, q.p99)}) {
@@ -156,7 +142,7 @@ double add_years_section(PaintedPage& page, PageColumn column,
   const report::Chart chart =
       report::make_years_chart(snapshot.report(), ui_language(), snapshot.service_index);
   const double y = add_heading(page, column, to_qstring(chart.title), to_qstring(chart.subtitle));
-  return add_plot(page, chart, {column.x, y, column.width, 160}, YAxis::shown).area.bottom() + 28;
+  return add_plot(page, chart, {column.x, y, column.width, 160}).area.bottom() + 28;
 }
 
 bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot) {

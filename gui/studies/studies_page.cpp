@@ -265,7 +265,8 @@ void StudiesPage::update_chart() {
     kind_box_->setVisible(kinds.size() > 1);
     x_box_->setVisible(x_box_->count() > 1 && view.kind != report::SweepChartKind::tornado);
     y_box_->setVisible(view.y_factor.has_value());
-    shown_chart_ = report::make_sweep_chart(*results_, view, ui_language());
+    shown_chart_ = report::make_sweep_chart(results_->study(), results_->columns.at(view.measure),
+                                            view, ui_language());
   }
   chart_view_->show_chart(shown_chart_.chart);
 }

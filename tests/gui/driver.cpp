@@ -517,10 +517,15 @@ class ScriptedWindowDriver final : public MainWindowTest {
   void print_sample_study_charts() {
     ChartView view;
     const auto estimate_around = [](double x) { return Estimate{x, 0.8 * x, 1.3 * x}; };
-    view.show_chart(report::make_pareto_chart({{900, estimate_around(7200)},
-                                               {1500, estimate_around(600), true},
-                                               {2600, estimate_around(0), true, true}},
-                                              "EUR", {}, ui_language()));
+    StudyEstimates study;
+    for (const auto& [cost, downtime_s] : {std::pair(900, 7200), {1500, 600}, {2600, 0}}) {
+      EstimatedDesign& design = study.designs.emplace_back();
+      design.runs = 1;
+      design.estimates.services.emplace_back().downtime_per_year_s = estimate_around(downtime_s);
+      design.estimates.costs.emplace().total = estimate_around(cost);
+      design.estimates.costs->currency = "EUR";
+    }
+    view.show_chart(report::make_pareto_chart(study, ui_language()));
     output_lines_ += describe_widget(view);
     view.show_chart(report::make_tornado_chart(
         {{"repair", {"1h", estimate_around(-2e-5)}, {"16h", estimate_around(9e-5)}},

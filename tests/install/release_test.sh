@@ -61,6 +61,8 @@ agrees run checkout
 agrees study run how-many-web-servers --store study.db --quiet
 # Versions of Boost.Math differ in the last digits of an interval, so one program exports both stores.
 diff <("$program" study export "$work/study.db" --table) <("$program" study export "$home/study.db" --table)
+bare nines study report study.db -o report.html
+grep -q '<figure.*<svg' -z "$home/report.html" || fail "the report has no chart"
 agrees review shop.yaml
 refuses 'install the package graphviz' nines spof checkout --svg spof.svg
 refuses 'install Open MPI or MPICH' PMI_SIZE=2 nines study run how-many-web-servers
@@ -75,8 +77,6 @@ done
 newest=$(find "$root$gui" -type f \( -name '*.so*' -o -path '*/libexec/nines*' \) \
   -exec objdump -p {} + | grep -oE 'GLIBC_[0-9.]+' | sort -V | tail -n 1)
 printf '%s\n' "$newest" GLIBC_2.28 | sort -V --check || fail "a symbol of the GUI needs $newest"
-bare LANG=C.UTF-8 "$gui/bin/nines" study report study.db -o report.html
-grep -q '<figure.*<svg' -z "$home/report.html" || fail "the report has no chart"
 
 Xvfb -displayfd 3 -screen 0 1366x768x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
 eventually test -s "$work/display"

@@ -75,9 +75,13 @@ def main(program, folder):
             our_form = float(re.search(r"(?:shape|sigma) ([\d.]+)", row[0])[1])
             assert abs(our_form / float(form) - 1) < 0.006
 
-    # The picture has survival 1 at y = 20 and 0 at y = 360, and leaves out the narrowest steps.
+    # The first line of the picture is the axis at survival 0. The steps start at 1, and leave
+    # out the narrowest.
     picture = (folder / "late.svg").read_text(encoding="utf-8")
-    steps = [1 - (float(y) - 20) / 340 for y in re.findall(r"V([\d.]+)", picture)]
+    bottom = float(re.search(r'<path d="M[\d.]+ ([\d.]+)', picture)[1])
+    points = re.search(r'<polyline points="([^"]+)', picture)[1].split()
+    top, *heights = (float(point.split(",")[1]) for point in points[::2])
+    steps = [(bottom - y) / (bottom - top) for y in heights]
     curve = [float(line) for line in (folder / "curve.txt").read_text(encoding="utf-8").split()]
     assert len(steps) > len(curve) / 2
     assert all(min(abs(step - share) for share in curve) < 0.0002 for step in steps)

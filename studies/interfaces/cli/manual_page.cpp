@@ -78,10 +78,6 @@ Directories that are searched for topologies and studies given by name instead o
 .TP
 NINES_LESSONS
 Directory of the bundled lessons, with one subdirectory per language (en, ko).
-.TP
-NINES_FIGURES
-Path of \fBnines\-figures\fR, which draws the charts in reports. Needed only if that program is
-neither in the same directory as \fBnines\fR nor on the PATH.
 )";
 
 }  // namespace

@@ -10,12 +10,14 @@
 #include "engine/base/text.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
+#include "studies/report/charts/study_charts.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/study_json.hpp"
+#include "studies/report/page/renderers.hpp"
 #include "studies/report/run/report.hpp"
-#include "studies/report/study/html.hpp"
-#include "studies/report/study/study_output.hpp"
+#include "studies/report/study/study_findings.hpp"
+#include "studies/report/study/study_page.hpp"
 #include "studies/sweeps/merge.hpp"
 #include "studies/sweeps/resume.hpp"
 #include "topologies/document/write.hpp"
@@ -170,8 +172,9 @@ int execute_export(StoreCommandOptions options) {
   if (is_csv || !estimates.is_complete ||
       !std::ranges::all_of(estimates.designs, &EstimatedDesign::is_of_this_release) ||
       loaded.study->solved_form == DistributionForm::memoryless) {
-    for (const report::SummaryLine& caveat : report::study_caveats(loaded, estimates))
-      report::print_stderr("{}: {}\n", caveat.label, caveat.text);
+    const report::Localiser english(report::Language::english);
+    for (const report::LabelledLine& caveat : report::study_caveats(loaded, estimates, english))
+      report::print_stderr("{}: {}\n", caveat.label, caveat.text.words);
   }
   file.write(is_csv ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
                     : report::study_json(loaded, estimates));
@@ -187,16 +190,16 @@ int execute_report(const StoreCommandOptions& options) {
                                                  options.output, store_and_study_paths(store));
   const LoadedStudy loaded = load_stored_study(store);
   DesignCache designs(loaded);
-  const StudyEstimates estimates = estimate_study(designs, store);
-  std::vector<report::ReportChart> charts;
-  if (!options.omit_charts) charts = report::run_chart_program(options.store_path);
-  const std::vector<std::string> commands{
-      fmt::format("nines study run {} --store {}", shell_quote_path(loaded.texts.study_path),
-                  shell_quote_path(options.store_path)),
-      fmt::format("nines study report {} -o {}", shell_quote_path(options.store_path),
-                  shell_quote_path(resolved.output_path))};
-  file.write(
-      report::report_html({loaded, estimates, std::move(charts), commands, store.creator_host()}));
+  const report::Language language = options.output.language;
+  report::StudyReportParts parts{resolved.output_path, store.creator_host(), !options.omit_charts};
+  const StudyEstimates estimates = estimate_study(
+      designs, store, [&](const EstimatedDesign& design, const DesignDriver& merged) {
+        if (!parts.has_charts) return;
+        parts.charts_by_design[design.index] =
+            report::make_design_charts(design, merged, store, language);
+      });
+  file.write(report::page_html(
+      report::study_page({loaded, estimates, options.store_path, std::move(parts)}, language)));
   if (resolved.output_path != "-" && !options.output.quiet)
     report::print_stderr("{}\n", resolved.output_path);
   return kSuccess;
@@ -341,6 +344,7 @@ void add_store_commands(Command& study) {
                             "Report file. Default: the store's name with the extension .html");
   report_command.add_flag("--no-figures", options->omit_charts, "Omit charts; write only tables");
   report_command.add_flag("--quiet", options->output.quiet, "Do not print status messages");
+  add_language_option(report_command, options->output);
   add_force_flag(report_command, options->output);
   report_command.set_action([options] { return execute_report(*options); });
 

@@ -17,7 +17,8 @@
 #include "studies/interfaces/cli/ranks.hpp"
 #include "studies/interfaces/cli/stores.hpp"
 #include "studies/report/format/output.hpp"
-#include "studies/report/study/study_output.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/study/study_page.hpp"
 #include "studies/sweeps/resume.hpp"
 #include "studies/sweeps/study_identity.hpp"
 #include "studies/sweeps/study_update.hpp"
@@ -294,9 +295,9 @@ int report_study_result(const StudyOptions& options, const StudyWithStore& opene
   }
   if (options.output.quiet) return kSuccess;
   const StudyEstimates estimates = estimate_study(designs, *opened.store);
-  fmt::print("{}", report::study_text(opened.loaded, estimates, report::AnsiStyle(options.output)));
-  fmt::print("\nSaved in {0}. Next: nines study export {1} --csv, nines study report {1}\n", path,
-             shell_quote_path(path));
+  const report::Page page =
+      report::study_page({opened.loaded, estimates, path}, options.output.language);
+  fmt::print("{}", report::page_for_stdout(page, options.output));
   return kSuccess;
 }
 
@@ -321,6 +322,8 @@ void add_run_and_resume_options(Command& command, StudyOptions& options) {
                   "Format of the progress output on standard error")
       .one_of({"bar", "json"});
   command.add_flag("--quiet", options.output.quiet, "Do not print progress or the final table");
+  add_markdown_flag(command, options.output);
+  add_language_option(command, options.output);
   add_time_limit_option(command);
   add_color_option(command, options.output);
 }

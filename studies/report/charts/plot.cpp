@@ -5,63 +5,85 @@
 #include <tuple>
 
 namespace nines::report {
+namespace {
+
+Box box_between(Point a, Point b) {
+  return {std::min(a.x, b.x), std::min(a.y, b.y), std::abs(a.x - b.x), std::abs(a.y - b.y)};
+}
+
+struct LabelledTick {
+  double value = 0.0;
+  std::string text;
+};
+
+std::vector<LabelledTick> labelled_ticks(const ChartAxis& axis, AxisRange range, int max_count,
+                                         const Localiser& i18n) {
+  std::vector<LabelledTick> ticks;
+  if (axis.categories.empty()) {
+    for (const double tick : compute_ticks(axis, range, max_count))
+      ticks.push_back({tick, format_tick(i18n, tick, axis.unit)});
+    return ticks;
+  }
+  const std::size_t step = 1 + (axis.categories.size() - 1) / static_cast<std::size_t>(max_count);
+  for (std::size_t i = 0; i < axis.categories.size(); i += step)
+    ticks.push_back({static_cast<double>(i), axis.categories[i]});
+  return ticks;
+}
+
+}  // namespace
 
 Plot::Plot(const Chart& chart, const Box& plot_area, const Localiser& i18n, const PlotStyle& style)
     : area(plot_area), x_(chart.x), y_(chart.y) {
   std::tie(x_range_, y_range_) = compute_axis_ranges(chart);
   add_x_axis(i18n, style);
-  if (style.has_y_axis) add_y_axis(i18n, style);
+  add_y_axis(i18n, style);
+  for (const HeatCell& cell : chart.cells) {
+    const Box box =
+        box_between(point(cell.x - 0.5, cell.y - 0.5), point(cell.x + 0.5, cell.y + 0.5));
+    cells.push_back({box, cell.heat});
+    if (style.text_width(cell.label) < box.width && style.line_height < box.height)
+      value_labels.push_back({cell.label, box.centre(), Anchor::middle});
+  }
   for (const BandSeries& band : chart.bands) {
-    Polyline& outline = bands.emplace_back();
+    Polyline& outline = bands.emplace_back(Polyline(), band.color).points;
     for (const BandSeries::RangeAtX& range : band.ranges) {
       outline.push_back(point(range.x, range.high));
       outline.insert(outline.begin(), point(range.x, range.low));
     }
   }
-  const double gap = style.line_height / 10;  // between bars; also the height of the lowest bar
-  for (const BarSeries& series : chart.bar_series) {
-    for (const BarSeries::Bar& bar : series.bars) {
-      const Point top_left = point(bar.from, bar.value);
-      const double height = std::max(gap, area.bottom() - top_left.y);
-      bars.push_back({{top_left.x + gap / 2, area.bottom() - height,
-                       point(bar.to, 0).x - top_left.x - gap, height},
-                      bar.color.value_or(series.color)});
-    }
-  }
-  for (const LineSeries& line : chart.lines) {
-    Polyline& curve = curves.emplace_back();
-    for (const LineSeries::Point& at : line.points) curve.push_back(point(at.x, at.y));
-  }
+  for (const BarSeries& series : chart.bar_series) add_bars(series, style.line_height);
+  for (const LineSeries& line : chart.lines) add_curve(line);
   for (const ReferenceLine& line : chart.reference_lines)
     add_reference_line(line, style.line_height);
+  for (const DotAndWhiskerSeries& series : chart.dot_series) {
+    for (const auto& [y, value, low, high] : series.dots)
+      dots.push_back({point(value, y), box_between(point(low, y), point(high, y)), series.color});
+  }
 }
 
 Point Plot::point(double x, double y) const {
   const auto fraction = [](const ChartAxis& axis, AxisRange range, double value) {
-    return std::clamp(
-        (to_linear_or_log_coordinate(axis, value) - range.low) / (range.high - range.low), 0.0,
-        1.0);
+    const double share =
+        (to_linear_or_log_coordinate(axis, value) - range.low) / (range.high - range.low);
+    return std::isnan(share) ? 0.0 : std::clamp(share, 0.0, 1.0);
   };
+  const double rise = area.height * fraction(y_, y_range_, y);
   return {area.x + area.width * fraction(x_, x_range_, x),
-          area.bottom() - area.height * fraction(y_, y_range_, y)};
+          y_.categories.empty() ? area.bottom() - rise : area.y + rise};
 }
 
 void Plot::add_x_axis(const Localiser& i18n, const PlotStyle& style) {
   const double label_y = area.bottom() + 0.9 * style.line_height;
   const double gap = style.line_height / 2;
-  const double max_right = x_.overflow_label.empty()
-                               ? area.right() + 1.5 * style.line_height
-                               : area.right() - style.text_width(x_.overflow_label) - gap;
   // Use fewer ticks until their labels fit side by side.
-  for (int max_count = 8; max_count > 1; --max_count) {
+  for (int max_count = x_.categories.empty() ? 8 : 40; max_count > 1; --max_count) {
     tick_labels.clear();
     double free_from_x = -HUGE_VAL;
     bool has_overlap = false;
-    for (const double tick : compute_ticks(x_, x_range_, max_count)) {
-      const Label label{
-          format_tick(i18n, tick, x_.unit), {point(tick, 0).x, label_y}, Anchor::middle};
+    for (const auto& [tick, text] : labelled_ticks(x_, x_range_, max_count, i18n)) {
+      const Label label{text, {point(tick, 0).x, label_y}, Anchor::middle};
       const double half_width = style.text_width(label.text) / 2;
-      if (label.at.x + half_width > max_right) break;
+      if (label.at.x + half_width > area.right() + 1.5 * style.line_height) break;
       has_overlap = has_overlap || label.at.x - half_width < free_from_x;
       free_from_x = label.at.x + half_width + gap;
       tick_labels.push_back(label);
@@ -69,20 +91,56 @@ void Plot::add_x_axis(const Localiser& i18n, const PlotStyle& style) {
     if (!has_overlap) break;
   }
   axis_lines.push_back({area.x, area.bottom(), area.width, 0});
-  for (const Label& label : tick_labels)
+  for (const Label& label : tick_labels) {
     axis_lines.push_back({label.at.x, area.bottom(), 0, style.line_height / 3});
-  if (!x_.overflow_label.empty())
-    tick_labels.push_back({x_.overflow_label, {area.right(), label_y}, Anchor::end});
+    if (x_.categories.empty() && !y_.categories.empty())
+      grid_lines.push_back({label.at.x, area.y, 0, area.height});
+  }
 }
 
 void Plot::add_y_axis(const Localiser& i18n, const PlotStyle& style) {
+  const bool has_rows = !y_.categories.empty();
   const int room = static_cast<int>(area.height / (1.5 * style.line_height)) + 1;
-  for (const double tick :
-       compute_ticks(y_, y_range_, y_.is_logarithmic ? room : std::min(room, 6))) {
+  const int max_count = y_.is_logarithmic || has_rows ? room : std::min(room, 6);
+  for (const auto& [tick, text] : labelled_ticks(y_, y_range_, max_count, i18n)) {
     const double y = point(0, tick).y;
-    grid_lines.push_back({area.x, y, area.width, 0});
-    tick_labels.push_back(
-        {format_tick(i18n, tick, y_.unit), {area.x - 0.4 * style.line_height, y}, Anchor::end});
+    if (!has_rows) grid_lines.push_back({area.x, y, area.width, 0});
+    tick_labels.push_back({text, {area.x - 0.4 * style.line_height, y}, Anchor::end});
+  }
+}
+
+void Plot::add_bars(const BarSeries& series, double line_height) {
+  const double min_length = line_height / 10;
+  for (const BarSeries::Bar& bar : series.bars) {
+    const auto at = [&](double position, double value) {
+      return series.is_horizontal ? point(value, position) : point(position, value);
+    };
+    Box box = box_between(at(bar.from, 0), at(bar.to, bar.value));
+    if (series.is_horizontal) {
+      box = box_around(box.centre(), std::max(box.width, min_length),
+                       std::min(box.height, 1.2 * line_height));
+    } else if (box.height < min_length) {
+      box = {box.x, box.bottom() - min_length, box.width, min_length};
+    }
+    bars.push_back({box, bar.color.value_or(series.color)});
+    const double middle = 0.5 * (bar.from + bar.to);
+    const Point end = at(middle, bar.high.value_or(bar.value));
+    if (bar.low && bar.high) error_bars.push_back(box_between(at(middle, *bar.low), end));
+    if (!bar.label.empty()) value_labels.push_back({bar.label, {end.x + line_height / 2, end.y}});
+  }
+}
+
+void Plot::add_curve(const LineSeries& line) {
+  constexpr double kNarrowestVisibleStep = 0.2;
+  Polyline& points = curves.emplace_back(Polyline(), line.color, line.is_dashed).points;
+  for (const LineSeries::Point& value : line.points) {
+    if (!std::isfinite(value.x) || !std::isfinite(value.y)) continue;
+    const Point at = point(value.x, value.y);
+    if (line.is_stepped && !points.empty()) {
+      if (at.x < points.back().x + kNarrowestVisibleStep && &value != &line.points.back()) continue;
+      points.push_back({at.x, points.back().y});
+    }
+    points.push_back(at);
   }
 }
 

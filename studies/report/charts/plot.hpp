@@ -1,4 +1,4 @@
-// Lays out a chart with two numeric axes as plain shapes, in the units of whatever draws them.
+// Lays out a chart as plain shapes, in the units of whatever draws them.
 #pragma once
 
 #include <functional>
@@ -14,22 +14,35 @@ namespace nines::report {
 struct PlotStyle {
   double line_height = 0.0;
   std::function<double(const std::string&)> text_width;
-  bool has_y_axis = true;
 };
 
-/// The shapes of a chart, in the order in which to draw them. Leaves out titles, dots and error
-/// bars; bars must be vertical. Lines are boxes without width or without height.
+/// The shapes of a chart, in the order in which to draw them. Leaves out the titles and the legend.
+/// Lines are boxes without width or without height.
 class Plot {
  public:
   /// Tick labels lie left of and below `plot_area`, and up to 1.5 line heights right of it.
   Plot(const Chart& chart, const Box& plot_area, const Localiser& i18n, const PlotStyle& style);
 
-  /// Returns where a value is drawn. Values beyond an axis lie on its end.
+  /// Returns where a value is drawn. Values beyond an axis lie on its end. Rows run downwards.
   Point point(double x, double y) const;
 
   struct Bar {
     Box box;
     SeriesColor color{};
+  };
+  struct Curve {
+    Polyline points;
+    SeriesColor color{};
+    bool is_dashed = false;
+  };
+  struct Dot {
+    Point centre;
+    Box whisker;
+    SeriesColor color{};
+  };
+  struct Cell {
+    Box box;
+    double heat = 0.0;
   };
   enum class Anchor : unsigned char { start, middle, end };
   struct Label {
@@ -39,17 +52,23 @@ class Plot {
   };
   Box area;
   std::vector<Box> grid_lines;
-  std::vector<Polyline> bands;
+  std::vector<Cell> cells;
+  std::vector<Curve> bands;  ///< outlines
   std::vector<Bar> bars;
-  std::vector<Polyline> curves;
+  std::vector<Box> error_bars;
+  std::vector<Curve> curves;
   std::vector<Box> axis_lines;  ///< the x axis and its ticks
   std::vector<Box> reference_lines;
+  std::vector<Dot> dots;
   std::vector<Label> tick_labels;
+  std::vector<Label> value_labels;  ///< of bars and cells
   std::vector<Label> reference_labels;
 
  private:
   void add_x_axis(const Localiser& i18n, const PlotStyle& style);
   void add_y_axis(const Localiser& i18n, const PlotStyle& style);
+  void add_bars(const BarSeries& series, double line_height);
+  void add_curve(const LineSeries& line);
   void add_reference_line(const ReferenceLine& line, double line_height);
 
   ChartAxis x_;

@@ -8,7 +8,6 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/cause_phrases.hpp"
-#include "studies/report/summary/downtime_histogram.hpp"
 
 namespace nines::report {
 namespace {
@@ -39,20 +38,50 @@ DisplayUnit display_unit(ComparedMeasure measure) {
   return measure == ComparedMeasure::unavailability ? DisplayUnit::duration : DisplayUnit::number;
 }
 
-SeriesColor histogram_bin_color(const DowntimeHistogram& histogram, std::size_t bin) {
-  const std::optional<bool> meets_slo = histogram.meets_slo(bin);
-  return !meets_slo ? SeriesColor::neutral : *meets_slo ? SeriesColor::good : SeriesColor::bad;
+/// Returns evenly spaced values of a logarithmic axis, enough for a smooth curve.
+std::vector<double> logarithmic_steps(double low, double high) {
+  constexpr int kSteps = 120;
+  std::vector<double> steps;
+  for (int i = 0; i <= kSteps; ++i)
+    steps.push_back(low * std::pow(high / low, static_cast<double>(i) / kSteps));
+  return steps;
 }
 
-/// Returns the share of `values` above x, at even steps of a logarithmic axis.
+/// Returns the share of `values` above x.
 LineSeries survival_curve(const DurationsWithCensoring& values, double low, double high) {
-  constexpr int kSteps = 200;
   LineSeries line;
-  for (int i = 0; i <= kSteps; ++i) {
-    const double x = low * std::pow(high / low, static_cast<double>(i) / kSteps);
+  for (const double x : logarithmic_steps(low, high))
     line.points.push_back({x, values.survival(x)});
-  }
   return line;
+}
+
+/// Adds the share of `period_count` periods with more downtime than x. `downtimes_s` may leave out
+/// the periods without any. The band needs independent periods, and is left out without
+/// `confidence`.
+void add_exceedance_curve(const QuantileSketch& downtimes_s, double period_count,
+                          std::optional<double> confidence, Chart& chart) {
+  const std::uint64_t zeros = downtimes_s.zero_count();
+  double high_s = 1.5 * downtimes_s.max_value();
+  double low_s = std::max(
+      1e-6 * high_s, downtimes_s.value_at_rank(zeros + 1 + (downtimes_s.count() - zeros) / 50) / 2);
+  for (const ReferenceLine& objective : chart.reference_lines) {
+    low_s = std::min(low_s, objective.axis_value / 2);
+    high_s = std::max(high_s, 2 * objective.axis_value);
+  }
+  LineSeries& line = chart.lines.emplace_back();
+  line.name = chart.y.title;
+  BandSeries band;
+  for (const double x_s : logarithmic_steps(low_s, high_s)) {
+    const auto above = static_cast<double>(downtimes_s.count() - downtimes_s.count_at_most(x_s));
+    line.points.push_back({x_s, above / period_count});
+    if (!confidence) continue;
+    const Estimate share = estimate_proportion(above, period_count, *confidence);
+    band.ranges.push_back({x_s, share.low, share.high});
+  }
+  // The axis fits the curve, which rare outages would otherwise press flat.
+  chart.y.min = 0.0;
+  chart.y.max = std::min(1.0, 1.15 * (confidence ? band.ranges[0].high : line.points[0].y));
+  if (confidence) chart.bands.push_back(std::move(band));
 }
 
 }  // namespace
@@ -122,63 +151,60 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
   return chart;
 }
 
-std::string downtime_histogram_title(const RunReportData& report, Language language) {
-  const Localiser i18n(language);
-  return report.has_one_year_runs() ? i18n.in_context("distribution")("Yearly downtime")
-                                    : i18n("Distribution of downtime per run");
-}
-
 Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
                                     std::size_t service) {
+  constexpr std::uint64_t kMinPeriodsWithDowntime = 10;
   const Localiser i18n(language);
-  const ServiceEstimates& s = report.estimates.services[service];
+  const auto& services = report.estimates.services;
+  const ServiceEstimates& s = services[service];
   const ServiceSummary& summary = report.outcome.summary.service(service);
-  const auto runs = static_cast<double>(report.outcome.summary.runs);
+  const std::optional<Objective> slo = report.campaign.measure_options.objectives.find(
+      ObjectiveKind::availability, services[s.parent_service_index.value_or(service)].name);
+  // Windows are recorded neither for a request class nor in a store.
+  const bool is_per_window = slo && slo->window_s && summary.downtime_per_window_s.count() > 0;
+  const bool is_yearly = report.has_one_year_runs();
+  const double period_s = is_per_window ? *slo->window_s : report.campaign.horizon_s;
+  const QuantileSketch& downtimes_s =
+      is_per_window ? summary.downtime_per_window_s : summary.downtime_per_run_s;
+  const std::uint64_t periods =
+      report.outcome.summary.runs *
+      (is_per_window ? whole_window_count(report.campaign.horizon_s, period_s) : 1);
   Chart chart;
   chart.file_stem = "downtime";
-  chart.title = downtime_histogram_title(report, language);
-  chart.x = downtime_axis(i18n, {.is_per_run = !report.has_one_year_runs()});
-  chart.y = {i18n("share of runs"), DisplayUnit::percent};
-  if (runs == 0 || summary.downtime_per_run_s.count() == 0 || s.no_downtime_seen) {
-    chart.subtitle = i18n("No downtime was observed.");
+  chart.title = is_per_window ? i18n("Downtime per SLO window")
+                : is_yearly   ? i18n.in_context("distribution")("Yearly downtime")
+                              : i18n("Distribution of downtime per run");
+  chart.x = downtime_axis(i18n, {.is_per_run = !is_yearly});
+  chart.x.is_logarithmic = true;
+  if (is_per_window) chart.x.title = i18n("downtime in one window");
+  chart.y = {is_per_window ? i18n("share of windows with more downtime")
+             : is_yearly   ? i18n("share of years with more downtime")
+                           : i18n("share of runs with more downtime"),
+             DisplayUnit::percent};
+  // Rare-event sampling estimates means. Only the plain runs give this distribution.
+  const std::uint64_t with_downtime = downtimes_s.count() - downtimes_s.zero_count();
+  if (with_downtime == 0 || with_downtime < std::min(kMinPeriodsWithDowntime, periods / 2)) {
+    chart.subtitle =
+        s.no_downtime_seen ? i18n("No downtime was observed.") : i18n("Too rare for a curve.");
     return chart;
   }
-  DowntimeHistogram histogram = make_downtime_histogram(report, language, service);
-  const std::string share_without = format_value(
-      i18n, histogram.periods_without_downtime / histogram.period_count, DisplayUnit::percent);
-  const double p95_s = s.downtime_quantiles_s.p95.value * report.campaign.horizon_s / kYear_s;
-  // If nearly all runs have no downtime, their bar would hide the others.
-  if (!histogram.windows && !(p95_s > 0)) histogram.counts[0] -= histogram.periods_without_downtime;
-  chart.subtitle = p95_s > 0 ? i18n("{} of runs have no downtime; 95th percentile: {}",
-                                    share_without, duration_text(i18n, p95_s))
-                             : i18n("{} of runs have no downtime and are not shown", share_without);
-  if (histogram.windows) {
-    chart.title = histogram.windows->title;
-    chart.subtitle = histogram.windows->subtitle;
-    chart.x.title = histogram.windows->x_axis;
-    chart.y.title = histogram.windows->y_axis;
+  const std::string count = format_integer(periods);
+  const double confidence = report.campaign.confidence;
+  chart.subtitle = is_per_window ? i18n("{} windows of {}", count, i18n.duration(period_s))
+                                 : i18n("{} runs; band: {} confidence interval", count,
+                                        i18n.exact_percent(confidence));
+  if (slo && slo->window_s && !is_per_window) {
+    chart.subtitle +=
+        "; " + i18n("the SLO applies to each window of {}", i18n.duration(*slo->window_s));
+  } else if (slo && slo->service_hours) {
+    // Windows differ in their service hours, and so in their error budgets.
+    chart.subtitle += "; " + (is_per_window ? i18n("in service hours only")
+                                            : i18n("the SLO applies to service hours only"));
+  } else if (slo && slo->allowed_downtime_s(period_s) > 0) {
+    chart.reference_lines.push_back(objective_line(i18n, slo->allowed_downtime_s(period_s), true));
   }
-  if (!histogram.slo_note.empty()) chart.subtitle += "; " + histogram.slo_note;
-  BarSeries& bars = chart.bar_series.emplace_back();
-  bars.name = histogram.windows ? chart.y.title : i18n("runs");
-  for (std::size_t bin = 0; bin < histogram.counts.size(); ++bin) {
-    if (!(histogram.counts[bin] > 0)) continue;
-    const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
-    bars.bars.push_back({from_s,
-                         from_s + histogram.bin_width_s,
-                         histogram.counts[bin] / histogram.period_count,
-                         {},
-                         {},
-                         histogram_bin_color(histogram, bin)});
-  }
-  chart.x.min = 0.0;
-  chart.x.max = DowntimeHistogram::kBinCount * histogram.bin_width_s;
-  chart.x.overflow_label = i18n("more");
-  chart.y.min = 0.0;
-  // Leave room for the label of the objective.
-  chart.y.max = 1.15 * std::ranges::max(histogram.counts) / histogram.period_count;
-  if (histogram.allowed_s)
-    chart.reference_lines.push_back(objective_line(i18n, *histogram.allowed_s, true));
+  add_exceedance_curve(downtimes_s, static_cast<double>(periods),
+                       is_per_window ? std::nullopt : std::optional(confidence), chart);
   return chart;
 }
 

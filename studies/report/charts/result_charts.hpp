@@ -16,10 +16,10 @@ inline constexpr std::size_t kMaxChartedCauses = 10;
 // `service` is an index into `Estimates::services`.
 Chart make_convergence_chart(const RunReportData& report, Language language, std::size_t service,
                              const std::vector<ConvergencePoint>& points);
+/// Charts the share of years, runs or SLO windows with more downtime than x, and what the SLO
+/// allows.
 Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
                                     std::size_t service);
-/// Returns the title of that chart if it counts runs, not SLO windows.
-std::string downtime_histogram_title(const RunReportData& report, Language language);
 Chart make_outage_duration_chart(const RunReportData& report, Language language,
                                  std::size_t service);
 /// The chart is empty unless the years of a run differ.

@@ -1,30 +1,29 @@
-// Builds the charts for a parameter study: cost against downtime, and sensitivity (tornado).
+// Builds the charts of a study's report.
 #pragma once
 
 #include <vector>
 
+#include "studies/planning/plan/stored_results.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/sweeps/study_estimates.hpp"
 
 namespace nines::report {
 
-/// The cost and downtime of one design, as plotted in the Pareto chart.
-struct ParetoPoint {
-  double cost_per_year = 0.0;
-  Estimate downtime_per_year_s;
-  bool is_on_pareto_front = false;
-  bool is_chosen = false;
-};
-/// Charts cost (y) against downtime (x), with the Pareto front as a stepped line.
-Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
-                        const RateReportingPeriod& basis, Language language);
+/// Charts `values` against the factors. A factor that no axis shows is held as in `anchor_design`.
+std::vector<Chart> make_factor_charts(const Study& study, const StoredResults::Measure& measure,
+                                      StoredResults::Column values, std::size_t anchor_design,
+                                      Language language);
+
+/// Charts cost against the downtime of the worst service, with the Pareto front as a stepped line.
+/// The chart is empty if all designs cost the same.
+Chart make_pareto_chart(const StudyEstimates& estimates, Language language);
 
 /// Charts how far each varied parameter changes the base design's downtime, one row per parameter.
 Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis,
                          Language language);
 
-/// Converts the first `max_designs` simulated designs of a study into a `Comparison`.
-Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
-                         std::size_t max_designs);
+/// Returns the charts of the first service of a design; none but for the first few designs.
+std::vector<Chart> make_design_charts(const EstimatedDesign& design, const DesignDriver& merged,
+                                      const Store& store, Language language);
 
 }  // namespace nines::report

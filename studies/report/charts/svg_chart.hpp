@@ -1,4 +1,4 @@
-// Draws charts as inline SVG, for the style sheet of the printed reports.
+// Draws a chart as SVG, for a page or as a file.
 #pragma once
 
 #include <string>
@@ -25,7 +25,17 @@ Plot lay_out_svg_plot(const Chart& chart, const Box& area, const Localiser& i18n
 std::string plot_svg(const Plot& plot, const Chart& chart);
 inline constexpr double kAxisHeight = 30.0;
 
-/// Returns an `svg` element with the whole chart, without its title and subtitle.
-std::string chart_svg(const Chart& chart, const Localiser& i18n);
+/// A narrow chart is for half the width of a page. Its texts are as large as those of a wide one.
+enum class ChartWidth : unsigned char { wide, narrow };
+
+/// Returns an `svg` element without the title and the subtitle, as tall as its rows need. It takes
+/// its colours from the CSS variables of the page, and is for a light page if there are none.
+std::string chart_svg(const Chart& chart, const Localiser& i18n,
+                      ChartWidth width = ChartWidth::wide);
+
+enum class ColorScheme : unsigned char { light, dark };
+
+/// Returns an SVG document with the title, the subtitle and a background. It needs no CSS.
+std::string chart_svg_file(const Chart& chart, const Localiser& i18n, ColorScheme scheme);
 
 }  // namespace nines::report

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/simulation/estimate/rows.hpp"
 #include "studies/sweeps/study_estimates.hpp"
 #include "topologies/language/quantity.hpp"
@@ -52,13 +53,50 @@ ChartAxis axis_of_levels(const Factor& factor) {
   return axis;
 }
 
+/// The axis of a factor whose levels are numbers, in the unit in which the user wrote them.
+struct FactorAxis {
+  explicit FactorAxis(const Factor& factor) : axis{factor.display_name()} {
+    std::map<double, std::string> label_by_value;
+    for (const FactorLevel& level : factor.levels) {
+      if (level.numeric_value) label_by_value[*level.numeric_value] = level.label;
+    }
+    if (label_by_value.empty()) return;
+    const double first = label_by_value.begin()->first;
+    const auto& [last, label] = *label_by_value.rbegin();
+    const std::string unit = label.substr(number_prefix_length(label));
+    const double number =
+        parse_number(label.substr(0, label.size() - unit.size())).value.value_or(0);
+    axis.is_logarithmic = first > 0 && last > kMinSpanOfLogarithmicAxis * first;
+    if (label.ends_with('%')) {
+      axis.unit = DisplayUnit::percent;
+    } else if (!unit.empty() && parse_quantity(label, Dimension::duration).value) {
+      axis.unit = DisplayUnit::duration;
+    } else if (!unit.empty() && !factor.counts_members && number > 0) {
+      axis.title += " (" + unit.substr(unit.starts_with(' ') ? 1 : 0) + ")";
+      scale = number / last;
+    } else if (last - first < 12 && std::ranges::all_of(label_by_value, [](const auto& level) {
+                 return level.first == std::floor(level.first);
+               })) {
+      // A few whole numbers, such as counts of servers, get no ticks between them.
+      for (int i = 0; i <= last - first; ++i) axis.categories.push_back(format_number(first + i));
+      axis.is_logarithmic = false;
+      origin = first;
+    }
+  }
+  double position_of(const FactorLevel& level) const {
+    return scale * *level.numeric_value - origin;
+  }
+
+  ChartAxis axis;
+  double scale = 1.0;
+  double origin = 0.0;
+};
+
 class SweepChartBuilder {
  public:
-  SweepChartBuilder(const StoredResults& results, const SweepView& view, Language language)
-      : study_(results.study()),
-        view_(view),
-        i18n_(language),
-        values_(results.columns.at(view.measure)) {
+  SweepChartBuilder(const Study& study, StoredResults::Column values, const SweepView& view,
+                    Language language)
+      : study_(study), view_(view), i18n_(language), values_(std::move(values)) {
     for (std::size_t d = 0; d < values_.size(); ++d) {
       if (values_[d] && (!std::isfinite(values_[d]->value) || !is_in_slice(d))) values_[d].reset();
     }
@@ -76,20 +114,13 @@ class SweepChartBuilder {
       add_tornado();
     } else if (view_.kind == SweepChartKind::heat_map && view_.y_factor) {
       add_heat_map();
-    } else if (!study_.factors.empty() &&
-               std::ranges::all_of(study_.factors[view_.x_factor].levels, [](const FactorLevel& l) {
-                 return l.numeric_value || l.error;
-               })) {
+    } else if (!study_.factors.empty() && has_numeric_levels(study_.factors[view_.x_factor])) {
       add_curves();
     } else {
       add_dots();
     }
     for (std::size_t f = 0; f < study_.factors.size(); ++f) {
-      const Factor& factor = study_.factors[f];
-      if (is_held(f)) {
-        chart().subtitle += "; " + factor.display_name() + " = " +
-                            factor.levels[*level(view_.anchor_design, f)].display_name();
-      }
+      if (is_held(f)) chart().subtitle += "; " + setting_text(f, *level(view_.anchor_design, f));
     }
     return std::move(result_);
   }
@@ -98,6 +129,10 @@ class SweepChartBuilder {
   Chart& chart() { return result_.chart; }
   std::optional<std::size_t> level(std::size_t design, std::size_t factor) const {
     return study_.designs[design].level_index_by_factor[factor];
+  }
+  std::string setting_text(std::size_t factor, std::size_t level_index) const {
+    const Factor& varied = study_.factors[factor];
+    return varied.display_name() + " = " + varied.levels[level_index].display_name();
   }
   bool is_held(std::size_t factor) const {
     return study_.sweep == SweepKind::full_factorial && factor != view_.x_factor &&
@@ -118,30 +153,14 @@ class SweepChartBuilder {
     return {e.value, std::max(e.low, value_axis_.is_logarithmic ? least_ / 3 : 0.0),
             std::min(e.high, 3 * most_)};
   }
-  bool is_more_better() const {
-    const std::string& key = view_.measure.key;
-    return is_share_that_is_met(key) || key == "nines" || key.starts_with("time_between") ||
-           key.starts_with("time_to_first");
-  }
   std::string interval_note() const {
     return i18n_("with {} confidence intervals", i18n_.exact_percent(study_.campaign.confidence));
   }
 
   void add_curves() {
     const Factor& factor = study_.factors[view_.x_factor];
-    std::map<double, std::string> label_by_value;
-    for (const FactorLevel& l : factor.levels) {
-      if (l.numeric_value) label_by_value[*l.numeric_value] = l.label;
-    }
-    const double first = label_by_value.begin()->first;
-    const double last = label_by_value.rbegin()->first;
-    const std::string& label = label_by_value.rbegin()->second;
-    chart().x = {factor.display_name(),
-                 label.ends_with('%') ? DisplayUnit::percent
-                 : !parse_number(label).value && parse_quantity(label, Dimension::duration).value
-                     ? DisplayUnit::duration
-                     : DisplayUnit::number,
-                 first > 0 && last > kMinSpanOfLogarithmicAxis * first};
+    const FactorAxis x_axis(factor);
+    chart().x = x_axis.axis;
     chart().y = value_axis_;
     const bool is_scatter =
         study_.sweep == SweepKind::latin_hypercube || study_.sweep == SweepKind::table;
@@ -152,15 +171,14 @@ class SweepChartBuilder {
     for (std::size_t d = 0; d < values_.size(); ++d) {
       const std::size_t curve = view_.y_factor ? *level(d, *view_.y_factor) : 0;
       if (values_[d] && curve % stride == 0)
-        curves[curve].emplace(*factor.levels[*level(d, view_.x_factor)].numeric_value, d);
+        curves[curve].emplace(x_axis.position_of(factor.levels[*level(d, view_.x_factor)]), d);
     }
     for (const auto& [curve, designs] : curves) {
       const auto color = static_cast<SeriesColor>(curve / stride % 4);
-      LineSeries line{
-          view_.y_factor ? study_.factors[*view_.y_factor].levels[curve].display_name() : "",
-          color,
-          {},
-          curve / stride >= 4};
+      LineSeries line{view_.y_factor ? setting_text(*view_.y_factor, curve) : "",
+                      color,
+                      {},
+                      curve / stride >= 4};
       BandSeries band{color, {}};
       DotAndWhiskerSeries dots{"", color, {}};
       for (const auto& [x, d] : designs) {
@@ -213,7 +231,8 @@ class SweepChartBuilder {
       if (!values_[d]) continue;
       const double value = values_[d]->value;
       const double heat =
-          most_ > least_ ? std::fabs(scaled(value) - scaled(is_more_better() ? most_ : least_)) /
+          most_ > least_ ? std::fabs(scaled(value) -
+                                     scaled(is_more_better(view_.measure.key) ? most_ : least_)) /
                                (scaled(most_) - scaled(least_))
                          : 0.0;
       const auto x = static_cast<double>(*level(d, view_.x_factor));
@@ -252,8 +271,9 @@ class SweepChartBuilder {
         // The levels are named in the order of their bars.
         category += (d == highest && lowest != 0 ? " / " : ": ") +
                     study_.factors[factor].levels[*level(d, factor)].display_name();
-        chart().bar_series[(d == lowest) == is_more_better() ? 0 : 1].bars.push_back(
-            {y - 0.3, y + 0.3, change(d), {}, {}});
+        chart()
+            .bar_series[(d == lowest) == is_more_better(view_.measure.key) ? 0 : 1]
+            .bars.push_back({y - 0.3, y + 0.3, change(d), {}, {}});
         result_.points.push_back({change(d), y, d});
       }
     }
@@ -279,9 +299,19 @@ std::vector<SweepChartKind> suitable_chart_kinds(const Study& study) {
   return {Kind::curves};
 }
 
-SweepChart make_sweep_chart(const StoredResults& results, const SweepView& view,
+bool has_numeric_levels(const Factor& factor) {
+  return std::ranges::all_of(factor.levels,
+                             [](const FactorLevel& l) { return l.numeric_value || l.error; });
+}
+
+bool is_more_better(const std::string& key) {
+  return is_share_that_is_met(key) || key == "nines" || key.starts_with("time_between") ||
+         key.starts_with("time_to_first");
+}
+
+SweepChart make_sweep_chart(const Study& study, StoredResults::Column values, const SweepView& view,
                             Language language) {
-  return SweepChartBuilder(results, view, language).build();
+  return SweepChartBuilder(study, std::move(values), view, language).build();
 }
 
 std::vector<SweepMeasure> measures_by_interest(const StoredResults& results) {

@@ -16,6 +16,10 @@ enum class SweepChartKind : std::uint8_t { curves, heat_map, tornado };
 /// Returns the kinds that suit the study, the best first.
 std::vector<SweepChartKind> suitable_chart_kinds(const Study& study);
 
+bool has_numeric_levels(const Factor& factor);
+/// True for the key of a measure such as the availability.
+bool is_more_better(const std::string& key);
+
 struct SweepView {
   StoredResults::Measure measure;
   SweepChartKind kind = SweepChartKind::curves;
@@ -34,7 +38,9 @@ struct SweepChart {
   Chart chart;
   std::vector<DesignPoint> points = {};
 };
-SweepChart make_sweep_chart(const StoredResults& results, const SweepView& view, Language language);
+/// `values` are those of `view.measure`.
+SweepChart make_sweep_chart(const Study& study, StoredResults::Column values, const SweepView& view,
+                            Language language);
 
 /// Returns all measures: those that the study names, then the usual ones, then the rest. A usual
 /// measure that no factor changes goes after the others.

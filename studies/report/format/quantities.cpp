@@ -20,6 +20,8 @@ std::string format_value(const Localiser& i18n, double value, DisplayUnit unit) 
 }
 
 std::string format_tick(const Localiser& i18n, double value, DisplayUnit unit) {
+  // Three digits would not tell the ticks of an availability apart.
+  if (unit == DisplayUnit::percent && value > 0.1) return i18n.exact_percent(value);
   if (unit != DisplayUnit::duration) return format_value(i18n, value, unit);
   if (value == 0) return "0";
   if (value < 0) return "−" + format_tick(i18n, -value, unit);

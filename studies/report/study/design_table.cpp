@@ -30,7 +30,11 @@ bool may_lack_losses(const Estimates& design) {
 std::string write_latency_text(const Localiser& i18n, const Estimates& design,
                                const ServiceEstimates& service) {
   if (!service.request_availability) return {};
-  return i18n.duration(write_latency_s(design, service.name).value_or(Estimate{0, 0, 0}).value);
+  if (const auto latency_s = write_latency_s(design, service.name))
+    return i18n.duration(latency_s->value);
+  // A queue that is always full has no latency to measure.
+  return service.saturated_per_year_s && service.saturated_per_year_s->value > 0 ? "–"
+                                                                                 : i18n.duration(0);
 }
 
 std::string nines_cell_text(const Localiser& i18n, const ServiceEstimates& service) {
@@ -42,8 +46,9 @@ std::string nines_cell_text(const Localiser& i18n, const ServiceEstimates& servi
 
 }  // namespace
 
-DesignColumns::DesignColumns(const Localiser& i18n, const EstimatesOfDesigns& designs)
-    : i18n_(i18n), basis_(designs.front()->rate_basis) {
+DesignColumns::DesignColumns(const Localiser& i18n, const EstimatesOfDesigns& designs,
+                             Intervals intervals)
+    : i18n_(i18n), basis_(designs.front()->rate_basis), intervals_(intervals) {
   std::map<std::string, std::string> latency_by_service;
   for (const Estimates* const design : designs) {
     has_lost_writes_ |= total_lost_writes(*design).has_value();
@@ -74,6 +79,14 @@ std::vector<Text> DesignColumns::cells(const Estimates& design,
   using enum ComparedMeasure;
   const DifferenceFormatter formatter(i18n_, basis_);
   const auto mark = [](bool is_undersampled) { return is_undersampled ? kUndersampledMark : ""; };
+  const auto cell = [&](ComparedMeasure measure, const Estimate& e, bool is_undersampled) {
+    const auto limit = [&](double x) {
+      return std::isfinite(x) ? formatter.value(measure, {x, e.low, e.high}) : i18n_("no bound");
+    };
+    const bool has_interval = intervals_ == Intervals::all && limit(e.low) != limit(e.high);
+    return Text(formatter.value(measure, e) + mark(is_undersampled), Tone::plain,
+                has_interval ? i18n_("{} to {}", limit(e.low), limit(e.high)) : "");
+  };
   const Estimate downtime_s = scaled(service.downtime_per_year_s, basis_.period_years());
   const bool may_lack_outages = may_underestimate_downtime(service);
   std::vector<Text> cells{
@@ -83,18 +96,17 @@ std::vector<Text> DesignColumns::cells(const Estimates& design,
        Tone::plain,
        downtime_s.low < downtime_s.high ? i18n_.duration_range(downtime_s.low, downtime_s.high)
                                         : ""},
-      formatter.value(outages_per_year, service.outages_per_year)};
+      cell(outages_per_year, service.outages_per_year, false)};
   if (has_lost_writes_) {
     const Estimate writes = total_lost_writes(design).value_or(Estimate{0, 0, 0});
-    cells.emplace_back(formatter.value(lost_writes_per_year, writes) +
-                       mark(may_lack_losses(design)));
+    cells.push_back(cell(lost_writes_per_year, writes, may_lack_losses(design)));
   }
   if (differs_in_latency_) cells.emplace_back(write_latency_text(i18n_, design, service));
   if (const std::optional<CostEstimates>& costs = design.costs) {
     const bool prices_losses = costs->lost_writes.high > 0 || costs->data_losses;
-    cells.emplace_back(formatter.value(cost_per_year, costs->total) +
-                       mark((prices_losses && may_lack_losses(design)) ||
-                            (costs->downtime.high > 0 && may_lack_outages)));
+    cells.push_back(cell(cost_per_year, costs->total,
+                         (prices_losses && may_lack_losses(design)) ||
+                             (costs->downtime.high > 0 && may_lack_outages)));
   }
   return cells;
 }
@@ -136,7 +148,8 @@ LabelledLines undersampling_lines(const Localiser& i18n, const EstimatesOfDesign
 std::string DifferenceFormatter::measure_name(ComparedMeasure measure) const {
   constexpr std::array<const char*, kComparedMeasureCount> kNames{
       "downtime", "outages", "lost writes", "failed requests", "cost"};
-  return per_period_text(i18n_, basis_, i18n_(kNames.at(std::to_underlying(measure))));
+  return per_period_text(i18n_, basis_,
+                         i18n_.in_context("measure")(kNames.at(std::to_underlying(measure))));
 }
 
 std::string DifferenceFormatter::magnitude(ComparedMeasure measure, double value,

@@ -24,7 +24,9 @@ EstimatesOfDesigns estimates_of(const auto& designs) {
 /// lost writes, write latency and cost.
 class DesignColumns {
  public:
-  DesignColumns(const Localiser& i18n, const EstimatesOfDesigns& designs);
+  enum class Intervals : unsigned char { of_downtime, all };
+  DesignColumns(const Localiser& i18n, const EstimatesOfDesigns& designs,
+                Intervals intervals = Intervals::of_downtime);
 
   std::vector<Table::Column> titles() const;
   /// Takes the estimates per year, and one of their services.
@@ -33,6 +35,7 @@ class DesignColumns {
  private:
   Localiser i18n_;
   RateReportingPeriod basis_;
+  Intervals intervals_;
   bool has_lost_writes_ = false;
   bool differs_in_latency_ = false;
   std::string currency_;  ///< empty: no design has costs

@@ -150,14 +150,11 @@ TEST_F(ResultCharts, ShowTheWindowsOfAnSloThatHasThem) {
   const Chart chart = chart_named("downtime");
   EXPECT_EQ(chart.title, "Downtime per SLO window");
   EXPECT_EQ(chart.reference_lines.size(), 1U);
-  // The budget of 43 min lies inside the first bin, which therefore gets no verdict.
-  EXPECT_EQ(chart.bar_series.at(0).bars.front().color, SeriesColor::neutral);
-  EXPECT_EQ(chart.bar_series.at(0).bars.back().color, SeriesColor::bad);
+  EXPECT_EQ(chart.y.title, "share of windows with more downtime");
+  EXPECT_TRUE(chart.bands.empty());
   EXPECT_EQ(summary_texts().filter("objective: 43").size(), 1);
   EXPECT_TRUE(summary_texts().contains("Downtime per SLO window"));
   EXPECT_TRUE(summary_texts().contains("Error budget 43 min per 30 d"));
-  simulate_text(one_server_yaml("server") + "objectives: {availability: 99 %, window: 30d}\n", 64);
-  EXPECT_EQ(chart_named("downtime").bar_series.at(0).bars.front().color, SeriesColor::good);
 }
 
 TEST_F(ResultCharts, HaveOneMeaningForEachTitleInBothLanguages) {

@@ -13,7 +13,7 @@ constexpr Box kArea{50, 10, 200, 100};
 
 double text_width(const std::string& text) { return 6.0 * static_cast<double>(text.size()); }
 
-Plot lay_out(const Chart& chart) { return {chart, kArea, kEnglish, {12, text_width, false}}; }
+Plot lay_out(const Chart& chart) { return {chart, kArea, kEnglish, {12, text_width}}; }
 
 TEST(Axes, LabelTimesOfAnyLengthWithRoundValuesInOneUnit) {
   const std::regex round_label("0|\\d{1,3}(\\.5)?\u00a0(ms|s|min|h|d|y)");
@@ -35,7 +35,8 @@ TEST(PlotLayout, TickLabelsOfAnyWidthDoNotOverlap) {
   for (double high = 1; high < 1e8; high *= 1.3) {
     Chart chart;
     chart.x = {.min = 0.0, .max = high};
-    const std::vector<Plot::Label> labels = lay_out(chart).tick_labels;
+    std::vector<Plot::Label> labels = lay_out(chart).tick_labels;
+    std::erase_if(labels, [](const Plot::Label& label) { return label.at.x < kArea.x; });
     ASSERT_GE(labels.size(), 2U) << high;
     for (std::size_t i = 1; i < labels.size(); ++i) {
       EXPECT_GT(labels[i].at.x - labels[i - 1].at.x,

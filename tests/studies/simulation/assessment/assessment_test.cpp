@@ -98,7 +98,7 @@ TEST_F(StudyCaveats, NameTheAssumptionsAndPrecisionOnceInEveryOutput) {
         run_nines_cli("study export --csv " + store_).stderr_text,
         run_nines_cli("study report --no-figures -o - " + store_).stdout_text}) {
     for (const char* const part :
-         {"db fails over in no time", "missing in 2 of 2 designs", "`precision"}) {
+         {"db fails over in no time", "missing in 2 of 2 designs", "precision: 10 %"}) {
       EXPECT_TRUE(mentions(text, part)) << part << " in " << text;
       EXPECT_EQ(text.find(part), text.rfind(part)) << text;
     }

@@ -57,8 +57,11 @@ class HtmlReport : public testing::Test {
         run_shell(kNinesProgram + " study run " + temp_path("study.yaml") + " --store " +
                   temp_path("x.db") + " --quiet");
     EXPECT_EQ(run_result.exit_code, 0) << run_result.output;
-    const CommandResult report_result = run_shell(kNinesProgram + " study report " +
-                                                  temp_path("x.db") + " -o " + temp_path("x.html"));
+    // Only `nines` is installed, as on a server.
+    fs::copy_file(kNinesProgram, temp_path("nines"));
+    const CommandResult report_result =
+        run_shell("PATH=/nowhere " + temp_path("nines") + " study report " + temp_path("x.db") +
+                  " -o " + temp_path("x.html"));
     EXPECT_EQ(report_result.exit_code, 0) << report_result.output;
     EXPECT_EQ(report_result.output, temp_path("x.html") + "\n");
     return file_contents(temp_path("x.html"));
@@ -85,24 +88,17 @@ TEST_F(HtmlReport, IsSelfContainedAndHasAllCharts) {
   EXPECT_EQ(html.find("<link"), std::string::npos);
   EXPECT_EQ(html.find("<img"), std::string::npos);
   EXPECT_NE(html.find("<h1>Which &lt;of&gt; these &amp; those?</h1>"), std::string::npos);
-  const auto ids = regex_captures(html, " id=\"([^\"]+)\"");
-  const auto links = regex_captures(html, "href=\"#([^\"]+)\"");
-  EXPECT_GE(links.size(), 4u);
-  for (const std::string& link : links) EXPECT_EQ(ids.count(link), 1u) << link;
-  const auto chart_keys = regex_captures(html, "data-key=\"([^\"]+)\"");
-  for (const char* study_chart : {"designs", "differences", "pareto", "tornado"}) {
-    EXPECT_EQ(chart_keys.count(study_chart), 1u) << study_chart;
-  }
-  for (const char* per_design_chart : {"convergence", "downtime", "blame"}) {
-    EXPECT_EQ(chart_keys.count(per_design_chart), 4u) << per_design_chart;
-  }
-  // Charts have on average at least six text labels in each of the light and dark themes.
-  EXPECT_GE(regex_captures(html, "(<text )").size(), 2 * 6 * chart_keys.size());
+  const auto titles = regex_captures(html, "<figcaption>([^<]+)");
+  for (const char* study_chart : {"Cost versus downtime", "Effect of each factor on downtime"})
+    EXPECT_EQ(titles.count(study_chart), 1u) << study_chart;
+  for (const char* design_chart :
+       {"Convergence of the availability estimate", "Yearly downtime", "Causes of downtime"})
+    EXPECT_EQ(titles.count(design_chart), 4u) << design_chart;
+  EXPECT_GE(regex_captures(html, "(<text )").size(), 6 * titles.size());
   EXPECT_NE(html.find("nines study run "), std::string::npos);
 }
 
 TEST_F(HtmlReport, RunCommandNeedsNoOtherProgramAndMatchesItsJson) {
-  // Install only `nines`, as on a server: nines-figures is neither next to it nor on the PATH.
   fs::copy_file(kNinesProgram, temp_path("nines"));
   const CommandResult run_result =
       run_shell("PATH=/nowhere " + temp_path("nines") + " run " +
@@ -123,7 +119,7 @@ TEST_F(HtmlReport, RunCommandNeedsNoOtherProgramAndMatchesItsJson) {
 
 TEST_F(HtmlReport, SOFTWARE_RendersAndPrintsInChromium) {
   if (run_shell("command -v chromium").exit_code != 0) GTEST_SKIP() << "there is no chromium";
-  make_study_report();
+  const std::string html = make_study_report();
   const std::string browser =
       "chromium --headless --no-sandbox --disable-gpu --hide-scrollbars "
       "--user-data-dir=" +
@@ -131,8 +127,8 @@ TEST_F(HtmlReport, SOFTWARE_RendersAndPrintsInChromium) {
   const std::string page = "file://" + temp_path("x.html");
   const CommandResult dom = run_shell(browser + "--dump-dom " + page + " 2>/dev/null");
   EXPECT_NE(dom.output.find("Which &lt;of&gt; these &amp; those?"), std::string::npos);
-  EXPECT_EQ(regex_captures(dom.output, "<figure data-key=\"([^\"]+)\"").size(), 24u)
-      << dom.output.size();
+  EXPECT_EQ(regex_captures(dom.output, "(<figure>)").size(),
+            regex_captures(html, "(<svg )").size());
   EXPECT_NE(dom.output.find("Effect of each factor on downtime"), std::string::npos);
   run_shell(browser + "--window-size=1100,1600 --screenshot=" + temp_path("light.png") + " " +
             page);
@@ -150,20 +146,13 @@ TEST_F(HtmlReport, SOFTWARE_RendersAndPrintsInChromium) {
   EXPECT_GT(pdf.size(), 40'000u);
 }
 
-TEST_F(HtmlReport, ExplainsThatTheChartProgramIsMissing) {
+TEST_F(HtmlReport, CanBeKoreanAndWithoutCharts) {
   make_study_report();
-  // Install only `nines`, as on a server: nines-figures is neither next to it nor on the PATH.
-  fs::copy_file(kNinesProgram, temp_path("nines"));
-  const CommandResult refused =
-      run_shell("PATH=/nowhere " + temp_path("nines") + " study report " + temp_path("x.db"));
-  EXPECT_EQ(refused.exit_code, 4);
-  EXPECT_NE(refused.output.find("need nines-figures, which comes with the GUI"), std::string::npos)
-      << refused.output;
-  const CommandResult without_charts =
-      run_shell("PATH=/nowhere " + temp_path("nines") + " study report " + temp_path("x.db") +
-                " --no-figures -o " + temp_path("plain.html"));
-  EXPECT_EQ(without_charts.exit_code, 0) << without_charts.output;
-  EXPECT_EQ(file_contents(temp_path("plain.html")).find("<figure"), std::string::npos);
+  const std::string html = run_shell(kNinesProgram + " study report " + temp_path("x.db") +
+                                     " --no-figures --language ko -o -")
+                               .output;
+  EXPECT_TRUE(html.contains("<h2>재현 방법</h2>")) << html;
+  EXPECT_FALSE(html.contains("<figure"));
 }
 
 }  // namespace
