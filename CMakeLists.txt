@@ -56,8 +56,7 @@ add_subdirectory(topologies)
 add_subdirectory(studies)
 if(NINES_GUI)
   # Qt's Charts asks for OpenGLWidgets without saying so: libqt6opengl6-dev.
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts Svg SvgWidgets PrintSupport Test
-    OpenGLWidgets)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Charts PrintSupport Test OpenGLWidgets)
   find_package(Qt6 6.4 QUIET OPTIONAL_COMPONENTS LinguistTools)
   add_subdirectory(gui)
 endif()

@@ -9,7 +9,7 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS */*.?pp)
 add_library(nines_gui STATIC ${sources} icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_report nines_editing Qt6::Widgets Qt6::Charts
-  Qt6::Svg Qt6::PrintSupport PRIVATE nines_cold)
+  Qt6::PrintSupport PRIVATE nines_cold)
 # The words signals and slots belong to the floors below.
 target_compile_definitions(nines_gui PUBLIC QT_NO_KEYWORDS)
 nines_compile_in_units(nines_gui 150)

@@ -115,7 +115,7 @@ int run_main_window(int& argc, char** argv, QStringList files) {
   QApplication::setApplicationName("nines-gui");
   QApplication::setApplicationVersion(QString::fromStdString(nines::version()));
   QApplication::setDesktopFileName("nines-gui");
-  QApplication::setWindowIcon(QIcon(":/icons/nines.svg"));
+  QApplication::setWindowIcon(QIcon(":/icons/nines.png"));
   if (!QFontMetrics(QApplication::font()).inFontUcs4(0xAC00)) {
     std::fprintf(stderr, "nines-gui: no Korean font found; install fonts-noto-cjk for Korean\n");
   }

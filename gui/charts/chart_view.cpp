@@ -27,11 +27,12 @@
 #include <QPdfWriter>
 #include <QPrintDialog>
 #include <QPrinter>
-#include <QSvgGenerator>
 
+#include "gui/charts/svg_painting.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
 #include "studies/report/charts/axis.hpp"
+#include "studies/report/charts/svg_chart.hpp"
 
 namespace nines::gui {
 namespace {
@@ -493,13 +494,7 @@ void save_picture(const QString& path, QSize size, const QString& title,
     painter.end();
     if (!image.save(&file, "PNG")) throw_error(Charts::tr("cannot write the image"));
   } else if (extension == "svg") {
-    QSvgGenerator generator;
-    generator.setOutputDevice(&file);
-    generator.setSize(size);
-    generator.setViewBox(QRect(QPoint(), size));
-    generator.setTitle(title);
-    QPainter painter(&generator);
-    paint(painter);
+    file.write(QByteArray::fromStdString(painted_svg(size, title, paint)));
   } else {
     QPdfWriter writer(&file);
     writer.setResolution(96);
@@ -513,8 +508,14 @@ void save_picture(const QString& path, QSize size, const QString& title,
 }
 
 void save_chart(const Chart& chart, const Theme& theme, const QString& path, QSize size) {
-  if (QFileInfo(path).suffix().toLower() == "csv")
+  const QString extension = QFileInfo(path).suffix().toLower();
+  if (extension == "csv")
     return confirmed_output(path, report::kChartData).write(format_chart_csv(chart));
+  if (extension == "svg") {
+    const auto scheme = theme.is_dark ? report::ColorScheme::dark : report::ColorScheme::light;
+    return confirmed_output(path, report::kPicture)
+        .write(chart_svg_file(chart, ui_localiser(), scheme));
+  }
   save_picture(path, size, QString::fromStdString(chart.title),
                [&](QPainter& painter) { paint_chart(chart, theme, painter, size); });
 }

@@ -1,9 +1,11 @@
 #include "gui/style/icons.hpp"
 
-#include <QFile>
+#include <algorithm>
+#include <cmath>
+
+#include <QGuiApplication>
 #include <QPainter>
 #include <QPixmapCache>
-#include <QSvgRenderer>
 
 /// Registers the icons. A static library must do this explicitly, outside any namespace.
 static void init_icon_resources() { Q_INIT_RESOURCE(icons); }
@@ -11,21 +13,20 @@ static void init_icon_resources() { Q_INIT_RESOURCE(icons); }
 namespace nines::gui {
 
 QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
-  const QString key = QStringLiteral("nines/%1/%2/%3").arg(name, color.name()).arg(size);
+  const int ratio = std::max(2, static_cast<int>(std::ceil(qGuiApp->devicePixelRatio())));
+  const QString key =
+      QStringLiteral("nines/%1/%2/%3/%4").arg(name, color.name()).arg(size).arg(ratio);
   QPixmap pixmap;
   if (QPixmapCache::find(key, &pixmap)) return pixmap;
   init_icon_resources();
-  QFile file(QStringLiteral(":/icons/%1.svg").arg(name));
-  if (!file.open(QIODevice::ReadOnly)) return {};
-  QByteArray svg = file.readAll();
-  svg.replace("#445566", color.name().toLatin1());
-  QSvgRenderer renderer(svg);
-  pixmap = QPixmap(2 * size, 2 * size);
-  pixmap.fill(Qt::transparent);
+  const QImage mask(QStringLiteral(":/icons/%1.png").arg(name));
+  if (mask.isNull()) return {};
+  pixmap = QPixmap::fromImage(mask.scaledToWidth(ratio * size, Qt::SmoothTransformation));
   QPainter painter(&pixmap);
-  renderer.render(&painter);
+  painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
+  painter.fillRect(pixmap.rect(), color);
   painter.end();
-  pixmap.setDevicePixelRatio(2);
+  pixmap.setDevicePixelRatio(ratio);
   QPixmapCache::insert(key, pixmap);
   return pixmap;
 }

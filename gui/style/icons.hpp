@@ -1,4 +1,4 @@
-// Loads the project's SVG icons and tints them with the theme's colours.
+// Loads the icons that scripts/render_icons.sh has rendered, and tints them in the theme's colours.
 #pragma once
 
 #include <QIcon>
@@ -9,7 +9,7 @@
 
 namespace nines::gui {
 
-/// Renders gui/icons/`name`.svg in `color`, at `size` logical pixels and a pixel ratio of 2.
+/// Returns gui/icons/`name`.png in `color`, at `size` logical pixels, sharp on every screen.
 QPixmap icon_pixmap(const QString& name, const QColor& color, int size);
 void add_icon(PaintedPage& page, const QString& name, const QRectF& box,
               QColor Theme::*color = &Theme::text);
