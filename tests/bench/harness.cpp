@@ -70,7 +70,7 @@ void measure_warm_runs(benchmark::State& state, const std::string& yaml,
   }
   const double cpu_s = process_cpu_s() - start_s;
   const auto allocations = static_cast<double>(allocation_count - allocations_before);
-  state.counters["us/year"] = 1e6 * cpu_s / runs;
+  state.counters["us/year"] = 1e6 * cpu_s / runs / (campaign.horizon_s / kYear_s);
   state.counters["ns/event"] = 1e9 * cpu_s / events;
   state.counters["allocations/run"] = allocations / runs;
   state.counters["peak_MB"] = peak_memory_mb();
