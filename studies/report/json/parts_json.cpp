@@ -38,8 +38,7 @@ void add_typical_and_bad(JsonFields json, const TypicalAndBad& amount) {
 void add_incident(JsonFields json, const Incident& row) {
   constexpr std::array kRoles{"any", "active", "standby", "bad_release"};
   const auto objective = [](auto& pair) { return key_of(pair.first); };
-  json.add("label", "The incident in words, which may change",
-           [&] { return incident_label(Localiser(Language::english), row); });
+  json.add("label", "The incident in words, which may change", [&] { return incident_name(row); });
   json.add("events", "One event, or several that overlap", row.events, add_incident_event);
   json.add_choice("role", "Role of the failed component, or that the release is bad",
                   kRoles.at(std::to_underlying(row.role)), kRoles);

@@ -92,7 +92,7 @@ void add_data_change(JsonFields json, const ReviewedDataChange& reviewed) {
 
 void add_missed_incident(JsonFields json, const MissedIncident& missed) {
   json.add("incident", "The incident in words, which may change",
-           [&] { return incident_label(Localiser(Language::english), *missed.verdict.worst); });
+           [&] { return incident_name(*missed.verdict.worst); });
   json.add("objective", "What it misses; durability: it loses data for good",
            key_of(missed.verdict.objective.kind));
   json.add("fixes", "Best first", missed.fixes, [](JsonFields out, const MissedIncident::Fix& fix) {

@@ -255,7 +255,7 @@ void add_simulated_objective(JsonFields json, const ObjectiveEstimate& o) {
   add_verdict(json, judge(o));
   json.when(o.event_verdict && o.event_verdict->worst)
       .add("worst_event", "Label of the single event that is worst for it",
-           [&] { return incident_label(Localiser(Language::english), *o.event_verdict->worst); });
+           [&] { return incident_name(*o.event_verdict->worst); });
 }
 
 void add_exact_check(JsonFields json, const RunReportData& report) {

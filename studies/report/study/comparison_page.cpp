@@ -174,7 +174,7 @@ class ComparisonPageBuilder {
     Table reliabilities{
         {design_column,
          service_column,
-         {i18n_("reliability over {}", i18n_.duration(content_.campaign.horizon_s))},
+         {i18n_("reliability over {}", period_text(i18n_, content_.campaign.horizon_s))},
          {i18n_("mean time to first outage")}}};
     Table differences{{design_column,
                        service_column,
@@ -249,11 +249,13 @@ class ComparisonPageBuilder {
     for (const ComparedDesign& design : designs_) {
       for (const DesignDifference& d : design.differences) differences.push_back(&d);
     }
+    // An interval that was widened for unseen outages gains nothing from the pairing.
+    if (!undersampling_lines(i18n_, estimates_of(designs_)).empty()) differences.clear();
     section.add(Text(
         i18n_("{} runs of {} for each design, seed {}. Ranges are {} confidence intervals; they "
               "take all inputs as exact. ",
               format_integer(designs_.front().outcome.summary.runs),
-              i18n_.duration(campaign.horizon_s), campaign.seed,
+              period_text(i18n_, campaign.horizon_s), campaign.seed,
               i18n_.exact_percent(campaign.confidence)) +
         variance_reduction_text(i18n_, differences)));
     if (const ImportSummary* const summary = latest_import_summary(content_.origins))

@@ -127,9 +127,10 @@ LabelledLines undersampling_lines(const Localiser& i18n, const EstimatesOfDesign
         causes.size() == kMaxCausesNamed)
       return;
     causes.push_back(cause);
-    const std::string interval = i18n.rough_duration(warning.mean_time_between_occurrences_s);
-    lines.push_back({i18n("Warning"),
-                     {i18n("rarely sampled: {}, once in {}", cause, interval), Tone::warning}});
+    const std::string frequency =
+        frequency_text(i18n, {}, kYear_s / warning.mean_time_between_occurrences_s);
+    lines.push_back(
+        {i18n("Warning"), {i18n("rarely sampled: {}, {}", cause, frequency), Tone::warning}});
   };
   for (const Estimates* const design : designs) {
     for (const ServiceEstimates& service : design->services) {

@@ -153,12 +153,15 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
                                                                  : i18n("{} failures", word);
     const bool names_work = detail == TriggerDetail::component && !category_text.empty() &&
                             trigger.kind == Cause::Kind::maintenance;
+    const std::string name = display_name_of(context.report.topology, component);
     const auto label_for = [&](const std::string& subject) {
       if (names_work) return i18n("{} ({})", mode, trigger.subject);
-      return is_component_failure ? i18n("{} ({})", mode, subject) : mode;
+      if (!is_component_failure) return mode;
+      if (!is_noun) return i18n("{} ({})", mode, subject);
+      return subject == name ? failure_of_mode_text(i18n, name, cause.category.name)
+                             : i18n.in_context("cause")("{0} of {1}", mode, subject);
     };
-    by_component.add(label_for(display_name_of(context.report.topology, component)),
-                     label_for(similar.family_label(component)), cause.share);
+    by_component.add(label_for(name), label_for(similar.family_label(component)), cause.share);
     by_mode.add(mode, mode, cause.share);
   }
   const std::vector<LabelledDowntimeCause> detailed = by_component.sorted();
@@ -359,7 +362,12 @@ std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,
   constexpr double kMinShare = 0.01;
   std::vector<LabelledDowntimeCause> causes;
   double unexplained = 1.0;
-  for (const LabelledDowntimeCause& cause : downtime_causes(context, service)) {
+  // That the only component fails says less than how it fails.
+  const std::vector<CauseShare>& sets = service.downtime_by_cut_set;
+  const bool is_one_component = sets.size() == 1 && service.downtime_by_cause.size() > 1 &&
+                                !only_failed_component(sets.front().causes).empty();
+  for (const LabelledDowntimeCause& cause : is_one_component ? downtime_by_trigger(context, service)
+                                                             : downtime_causes(context, service)) {
     const bool is_needed = cause.share.value >= kMinNotableShare ||
                            unexplained >= kMaxUnexplainedShare ||
                            (causes.size() < kUsualCount && cause.share.value >= kMinShare);
@@ -369,8 +377,11 @@ std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,
   }
   if (!causes.empty() && unexplained >= 2 * kMinShare)
     causes.push_back({context.i18n("other causes"), {unexplained, unexplained, unexplained}});
-  if (!is_availability_above_nine_nines(service) && !leads_with_reliability(service))
-    add_downtimes(context.i18n, service, causes);
+  if (is_availability_above_nine_nines(service) || leads_with_reliability(service)) return causes;
+  add_downtimes(context.i18n, service, causes);
+  // All of the downtime must read the same here as in the headline.
+  if (causes.size() == 1 && causes.front().share.value > 1.0 - 1e-4)
+    causes.front().downtime = mean_downtime_text(context.i18n, service.downtime_per_year_s);
   return causes;
 }
 

@@ -150,7 +150,8 @@ std::string unrepaired_parts_warning(const SummaryContext& context) {
   if (names.empty()) return {};
   return context.i18n("{} can fail for good, so these figures hold only for the first {}",
                       context.i18n.join_names(names),
-                      context.i18n.duration(context.report.campaign.horizon_s));
+                      period_text(context.i18n, context.report.campaign.horizon_s)) +
+         (context.may_name_keys() ? " (--horizon)" : "");
 }
 
 /// Warns if a run cuts a maintenance schedule so that the leading figure is off by 2 % or more.

@@ -47,18 +47,14 @@ std::string availability_summary(const SummaryContext& context, const ServiceEst
 
 /// Says that the availability is exact, and gives that of the steady state if it is different.
 std::string exact_availability_note(const SummaryContext& context, const ServiceEstimates& s) {
-  constexpr double kNotableDifference = 0.002;
   const ExactService* const exact = context.exact_of(s);
   if (exact == nullptr || is_availability_above_nine_nines(s)) return {};
   const Localiser& i18n = context.i18n;
   const double lost = exact->unavailability;
-  if (lost >= 1.0 || std::fabs(lost / s.unavailability.value - 1.0) < kNotableDifference)
-    return i18n(", exact");
   const std::string long_run = format_availability_digits({lost, lost, lost});
-  return context.report.has_one_year_runs()
-             ? i18n(", exact for the first year; in the long run {} %", long_run)
-             : i18n(", exact for the first {}; in the long run {} %",
-                    i18n.duration(context.report.campaign.horizon_s), long_run);
+  if (long_run == format_availability_digits(s.unavailability)) return i18n(", exact");
+  return i18n(", exact over {} from new; in the long run {} %",
+              period_text(i18n, context.report.campaign.horizon_s), long_run);
 }
 
 /// Describes the 90 % range due to input uncertainty, widened to cover the confidence interval.
@@ -318,8 +314,10 @@ Table::Row service_row(const SummaryContext& context, const ServiceEstimates& s)
     const KeyFigure reliability = reliability_figure(context, s);
     row.cells[3] = {i18n("{} %", reliability.value), Tone::plain, reliability.notes.front()};
   }
-  if (const auto causes = notable_causes(context, s); !causes.empty())
-    row.cells[4] = causes.front().label + ": " + downtime_and_share_text(i18n, causes.front());
+  const std::vector<LabelledDowntimeCause> causes = notable_causes(context, s);
+  if (causes.empty()) return row;
+  row.cells[4] = causes.front().label;
+  if (causes.size() > 1) row.cells[4].words += ": " + downtime_and_share_text(i18n, causes.front());
   return row;
 }
 
@@ -363,7 +361,7 @@ Table services_table(const SummaryContext& context) {
   Table table{{{i18n("Service"), Table::Align::left},
                {i18n("Availability")},
                {context.with_per_year_or_run_suffix(i18n("Downtime"))},
-               {i18n("reliability over {}", i18n.duration(context.report.campaign.horizon_s))},
+               {i18n("reliability over {}", period_text(i18n, context.report.campaign.horizon_s))},
                {i18n("Main cause"), Table::Align::left}}};
   if (context.top_level_services.size() == 1) return table;
   for (const ServiceEstimates* const s : listed_services(context))

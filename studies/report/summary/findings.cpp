@@ -56,6 +56,16 @@ std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& na
 
 }  // namespace
 
+std::string period_text(const Localiser& i18n, double period_s) {
+  if (std::fmod(period_s, kYear_s) == 0) {
+    return period_s == kYear_s ? i18n("1 year")
+                               : i18n("{} years", format_number(period_s / kYear_s));
+  }
+  return std::fmod(period_s, 86400.0) == 0 || std::fmod(period_s, 3600.0) != 0
+             ? i18n.duration(period_s)
+             : i18n("{} h", format_number(period_s / 3600.0));
+}
+
 std::string per_period_text(const Localiser& i18n, const RateReportingPeriod& basis,
                             const std::string& amount) {
   return basis.is_per_run ? i18n("{} a run", amount) : i18n("{} a year", amount);

@@ -18,6 +18,8 @@ inline std::vector<std::string> describe_transient_outages(const Localiser& i18n
       max_phrases);
 }
 
+/// Returns "1 year" or "30 d"; otherwise hours, the unit of failure rates, if they are whole.
+std::string period_text(const Localiser& i18n, double period_s);
 /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
 std::string per_period_text(const Localiser& i18n, const RateReportingPeriod& basis,
                             const std::string& amount);

@@ -34,17 +34,6 @@ std::optional<std::string> common_name_pattern(const std::vector<std::string>& n
 
 enum class IncidentWording : unsigned char { names_only, readable };
 
-/// Adds "failure" to a mode that is named after what fails, since "lb hardware" is no event.
-std::string failure_of_mode_text(const Localiser& i18n, const std::string& subject,
-                                 const std::string& mode) {
-  constexpr std::array<std::string_view, 12> kParts{
-      "battery", "board", "controller", "cooling", "disk",     "hardware",
-      "host",    "link",  "network",    "power",   "provider", "software"};
-  if (subject.starts_with(mode)) return i18n("{} failure", subject);
-  const std::string text = subject + " " + failure_mode_word(i18n, mode);
-  return contains(kParts, mode) ? i18n("{} failure", text) : text;
-}
-
 std::string incident_event_label(const Localiser& i18n, const IncidentEvent& event,
                                  IncidentWording wording) {
   const std::string times = event.count > 1 ? fmt::format("{} × ", event.count) : "";
@@ -85,6 +74,8 @@ std::string incident_time_text(const Localiser& i18n, double time_s) {
 
 std::string typical_and_bad_text(const Localiser& i18n, const TypicalAndBad& time_s) {
   const std::string typical = incident_time_text(i18n, time_s.typical);
+  if (time_s.typical == 0 && time_s.bad > 0)
+    return i18n("usually none (1 in 10: over {})", incident_time_text(i18n, time_s.bad));
   return time_s.bad > kNotableBadRatio * time_s.typical
              ? i18n("{} (1 in 10: over {})", typical, incident_time_text(i18n, time_s.bad))
              : typical;
@@ -110,8 +101,10 @@ std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
   if (row.permanent_share > 1.0 - kToleratedMissShare) return i18n("for good");
   if (row.permanent_share >= kNotablePermanentShare)
     return i18n("for good in {} of cases", i18n.rounded_percent(row.permanent_share));
-  if (row.recovery_point_s.bad > 0)
-    return i18n("the last {}", typical_and_bad_text(i18n, row.recovery_point_s));
+  if (row.recovery_point_s.bad > 0) {
+    const std::string time = typical_and_bad_text(i18n, row.recovery_point_s);
+    return row.recovery_point_s.typical > 0 ? i18n("the last {}", time) : time;
+  }
   if (row.permanent_losses_per_year > 0) {
     return i18n("for good in {} of cases",
                 i18n.rounded_percent(row.permanent_losses_per_year / row.per_year.value));

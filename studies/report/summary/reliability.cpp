@@ -25,14 +25,6 @@ std::string with_level(const SummaryContext& context, const std::string& range) 
   return i18n("{} CI {}", i18n.exact_percent(context.report.campaign.confidence), range);
 }
 
-/// Returns the horizon in hours, the unit of failure rates, unless it is a number of years.
-std::string mission_time_text(const SummaryContext& context) {
-  const double horizon_s = context.report.campaign.horizon_s;
-  return std::fmod(horizon_s, kYear_s) == 0 || std::fmod(horizon_s, 3600.0) != 0
-             ? context.i18n.duration(horizon_s)
-             : context.i18n("{} h", format_number(horizon_s / 3600.0));
-}
-
 /// Returns hours, or years where the hours would have too many digits.
 std::string life_text(const Localiser& i18n, double life_s) {
   const double hours = life_s / 3600.0;
@@ -77,7 +69,8 @@ KeyFigure reliability_figure(const SummaryContext& context, const ServiceEstimat
       is_exact ? i18n("exact") : with_level(context, i18n("{} to {}", low, i18n("{} %", high))),
       lacks_mission_time(context) && context.report.has_one_year_runs()
           ? i18n("probability of no outage in the mission")
-          : i18n("probability of no outage in {}", mission_time_text(context))};
+          : i18n("probability of no outage in {}",
+                 period_text(i18n, context.report.campaign.horizon_s))};
   return figure;
 }
 
@@ -145,7 +138,7 @@ SummaryLines spare_stock_lines(const SummaryContext& context, const ServiceEstim
   const Localiser& i18n = context.i18n;
   const MeasureEstimate& any = *find(kStockoutProbability);
   const auto [value, low, high] = percent_digits(any.estimate);
-  const std::string time = mission_time_text(context);
+  const std::string time = period_text(i18n, context.report.campaign.horizon_s);
   if (any.estimate.value == 0) {
     return {{i18n("Spares"),
              i18n("ran out in no run; the probability within {} is below {} %", time, high)}};

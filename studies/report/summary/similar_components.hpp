@@ -15,6 +15,10 @@ std::string replace_numbers_with_wildcard(const std::string& name);
 /// Translates the common names of failure modes. Other names are the user's and stay as written.
 std::string failure_mode_word(const Localiser& i18n, const std::string& category);
 
+/// Returns "site fire", or "lb hardware failure" for a mode that is not named after an event.
+std::string failure_of_mode_text(const Localiser& i18n, const std::string& subject,
+                                 const std::string& mode);
+
 /// Names the members of a group with their number: "29 hosts", or "3 members of db" if the name is
 /// not a plural.
 std::string counted_members_text(const Localiser& i18n, std::size_t count,

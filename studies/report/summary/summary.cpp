@@ -80,8 +80,13 @@ LabelledLines next_step_lines(const SummaryContext& context) {
                               : LabelledLines{};
   }
   LabelledLines lines = step(i18n("find the changes that help most:"), "review");
-  if (context.may_name_keys())
-    append(lines, to_labelled_lines(acceptance_lines(i18n, context.report.estimates)));
+  if (context.is_import()) return lines;
+  append(lines, to_labelled_lines(acceptance_lines(i18n, context.report.estimates)));
+  if (!context.is_brief() && verdicts_of(context.report.estimates).empty()) {
+    lines.push_back(
+        {i18n("Objectives"),
+         i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")});
+  }
   return lines;
 }
 

@@ -140,11 +140,6 @@ SummaryLines verdict_lines(const SummaryContext& context) {
   append(lines, rule_lines(i18n, context.report.estimates.rules));
   if (lines.size() > 1 && !has_overview)
     lines.insert(lines.begin(), overall_verdict_line(i18n, verdict_of(context.report.estimates)));
-  if (lines.empty() && context.may_name_keys() && !context.is_brief()) {
-    lines.push_back(
-        {i18n("Objectives"),
-         i18n("none; to set an SLO, add `objectives: {availability: 99.9 %}` to the file")});
-  }
   return lines;
 }
 

@@ -34,8 +34,10 @@ std::string years_text(const SummaryContext& context, const ServiceEstimates& se
     return {};
   const std::size_t worst = worst_year_of(service);
   const Estimate& worst_s = *service.downtime_in_worst_year_s;
-  if (worst_s.low <= service.downtime_per_year_s.high)
+  if (worst_s.low <= service.downtime_per_year_s.high) {
+    if (context.is_brief()) return {};
     return i18n("none differs clearly; at most {}", i18n.rough_duration(worst_s.high));
+  }
   const std::string text = i18n("{} in year {}", mean_downtime_text(i18n, worst_s), worst + 1);
   return worst == 0 ? text
                     : text + i18n("; the first has {}",

@@ -234,9 +234,10 @@ groups:
   pg: {policy: active_standby, members: pg-*, failover: 0s,
        detection: {heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}}
 services: {orders: {from: users, through: pg}}
-)");
+)",
+                                               "--details");
   expect_text(result, "15 s to restart when pg-1 fails");
-  expect_text(result, "Causes        pg restart");
+  expect_text(result, "\npg restart ");
   const CommandResult patroni = run_nines_cli("run postgresql-patroni --runs 1000 --details");
   expect_text(patroni, "to restart");
   expect_text(patroni, "to fail over");
@@ -255,7 +256,7 @@ services: {{s: {{from: users, through: hosts, workload: {{reads: 50/s}}, growth:
                            "--horizon 61month --runs 4");
   };
   expect_text(peak("15 %/y"), "can serve only 60 of 101 requests/s");  // 50 × 1.15^5
-  expect_text(peak("15 %/y"), "Causes        overload");
+  expect_text(peak("15 %/y"), "\noverload ");
   expect_text(peak("1 %/month"), "can serve only 60 of 90.8 requests/s");
 }
 

@@ -1,5 +1,6 @@
 // Tests `nines compare` on configuration files, as the gate of a pull request.
 #include <algorithm>
+#include <regex>
 #include <string>
 
 #include <fmt/format.h>
@@ -20,13 +21,13 @@ const std::string kCompareShopWith =
 
 TEST_F(ConfigCompare, FailsForFewerReplicasAndNamesTheChange) {
   write("branch/shop.yaml", shop(1));
-  const std::string change = "Because of: Deployment `cart`: `replicas` 2 → 1\n";
+  const std::string change = ": Deployment `cart`: `replicas` 2 → 1\n";
   const CommandResult markdown = shell(kCompareShopWith + "branch --markdown --check");
   EXPECT_EQ(markdown.exit_code, 1);
-  EXPECT_TRUE(has_text(markdown.stdout_text, "### nines: `branch` against `shop`"));
-  EXPECT_TRUE(has_text(markdown.stdout_text, "**Failed requests of `web`: "));
-  EXPECT_TRUE(has_text(markdown.stdout_text, change));
-  EXPECT_TRUE(has_text(markdown.stderr_text, "--check: " + change));
+  EXPECT_TRUE(has_text(markdown.stdout_text, "### `branch` against `shop`"));
+  EXPECT_TRUE(has_text(markdown.stdout_text, "**Failed requests of `web`, as downtime: "));
+  EXPECT_TRUE(has_text(markdown.stdout_text, "**Because of**" + change));
+  EXPECT_TRUE(has_text(markdown.stderr_text, "--check: Because of" + change));
   EXPECT_TRUE(has_text(shell(kCompareShopWith + "branch").stdout_text, "`replicas` 2 → 1\n"));
   const Json json = Json::parse(shell(kCompareShopWith + "- --json <branch/shop.yaml").stdout_text);
   EXPECT_EQ(json.at("designs").at(1).at("changes").dump(),
@@ -40,7 +41,7 @@ TEST_F(ConfigCompare, GivesOneLineForANewImageTagAndLabel) {
   for (const char* form : {"", "--markdown"}) {
     const std::string text = output_of(command + form);
     EXPECT_TRUE(has_text(text, "No change to simulate"));
-    EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
+    EXPECT_FALSE(std::regex_search(text, std::regex("\n[^ ]"))) << text;  // it may be wrapped
   }
   const Json json = Json::parse(shell(command + "--json").stdout_text);
   EXPECT_EQ(json.at("runs").get<double>(), 0);
@@ -51,7 +52,7 @@ TEST_F(ConfigCompare, GivesOneLineForANewImageTagAndLabel) {
 TEST_F(ConfigCompare, NamesAChangeThatNoRequestReaches) {
   write("branch.yaml", shop(2, 1));
   EXPECT_TRUE(has_text(output_of(kCompareShopWith + "branch.yaml --markdown --check"),
-                       "Not simulated: Deployment `mailer`: `replicas` 2 → 1"));
+                       "**Not simulated**: Deployment `mailer`: `replicas` 2 → 1"));
 }
 
 TEST_F(ConfigCompare, PutsANewWarningIntoThePullRequest) {
@@ -59,7 +60,7 @@ TEST_F(ConfigCompare, PutsANewWarningIntoThePullRequest) {
   write("old.cfg", proxy + "  strange\n");
   write("new.cfg", proxy + "  unheard-of\n");
   EXPECT_TRUE(has_text(shell("nines compare old.cfg new.cfg --markdown").stdout_text,
-                       "New warnings: skipped unrecognised keyword 'unheard-of'"));
+                       "**New warnings**: skipped unrecognised keyword 'unheard-of'"));
 }
 
 TEST_F(ConfigCompare, FailsIfADependencyDropsOutUnlessThatIsDeclared) {
@@ -103,7 +104,7 @@ TEST_F(ConfigCompare, NamesASideThatCannotBeImported) {
 
 TEST_F(ConfigCompare, ComparesOneConfigurationWithoutAndWithAnOption) {
   EXPECT_TRUE(has_text(output_of(kCompareShopWith + "--without cart --markdown --check"),
-                       "Because of: `--without cart`"));
+                       "**Because of**: `--without cart`"));
   output_of(kCompareShopWith, 2);
 }
 
@@ -113,8 +114,8 @@ TEST_F(ConfigCompare, ComparesBeforeAndAfterOfAPlan) {
   write("first.json", plan("", database_state(false)));
   const std::string worse =
       output_of("nines compare - --runs 1280 --markdown --check <worse.json", 1);
-  EXPECT_TRUE(has_text(worse, "### nines: `after` against `before`"));
-  EXPECT_TRUE(has_text(worse, "Because of: `aws_db_instance.shop`: `multi_az` true → false"));
+  EXPECT_TRUE(has_text(worse, "### `after` against `before`"));
+  EXPECT_TRUE(has_text(worse, "**Because of**: `aws_db_instance.shop`: `multi_az` true → false"));
   EXPECT_TRUE(has_text(output_of("nines compare same.json --check"), "No change to simulate"));
   EXPECT_TRUE(
       has_text(output_of("nines compare first.json --check"), "Nothing to compare: before"));
@@ -180,7 +181,7 @@ TEST_F(ConfigCompare, GivesOneLineForTwoCheckoutsWithTheSameSkippedFile) {
     write(checkout + "/renovate.json", R"({"extends": []})");
   }
   const std::string text = output_of("nines compare main branch --check");
-  EXPECT_EQ(std::ranges::count(text, '\n'), 1) << text;
+  EXPECT_FALSE(std::regex_search(text, std::regex("\n[^ ]"))) << text;  // it may be wrapped
 }
 
 TEST_F(ConfigCompare, DoesNotQuoteAFileOfAnUnknownFormat) {

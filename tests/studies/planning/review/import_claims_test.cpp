@@ -204,7 +204,7 @@ TEST_F(ImportClaims, AHookThatIsRemovedIsNamed) {
   const std::string hook = ", lifecycle: {preStop: {exec: {command: [sh, -c, sleep 15]}}}";
   EXPECT_TRUE(has_text(check(pods("web", 2, "image: web" + hook, "", "Deployment"),
                              pods("web", 2, "image: web", "", "Deployment"), 0),
-                       "Not simulated:  Deployment `web`: `preStop` 15 s → not set"));
+                       "Not simulated  Deployment `web`: `preStop` 15 s → not set"));
 }
 
 TEST_F(ImportClaims, ADirectoryOfAddressesShowsOnlyCallsToStores) {

@@ -60,7 +60,7 @@ TEST(WithoutRepairs, TheSummaryGivesTheReliabilityAndTheMeanLife) {
 TEST(WithoutRepairs, TheMeanLifeMayBeFarBeyondTheHorizon) {
   const auto service = json_of("run", two_of_three("100000000h"))["services"]["s"];
   expect_estimate(service["time_to_first_outage_s"], 5e8 / 6 * kHour_s);
-  EXPECT_TRUE(has(summary_of(two_of_three("100000000h"), "--runs 100"), "Not estimated"));
+  EXPECT_TRUE(has(summary_of(two_of_three("100000000h"), "--runs 100"), "9,512 y (exact)"));
 }
 
 TEST(WithoutRepairs, ASlowFailoverIsNotTheEndOfALife) {
@@ -91,12 +91,19 @@ TEST(Percentages, HaveTheDigitsThatTheirIntervalSupports) {
   EXPECT_TRUE(has(summary_of(kSeries), "Availability  69.5"));  // 69.552 %
 }
 
-TEST(Solve, IsSuggestedOnlyWhereItIsQuick) {
-  EXPECT_TRUE(has(summary_of(kSeries), "availability 69.552 %"));
-  EXPECT_TRUE(has(summary_of(kSeries), "`nines solve"));
-  const std::string summary = summary_of(two_of_three("1y", kSlowStandby));
-  EXPECT_TRUE(has(summary, "Reliability"));
-  EXPECT_FALSE(has(summary, "`nines solve"));
+TEST(TheExactSolution, IsTheHeadlineWhereItIsQuick) {
+  EXPECT_TRUE(has(summary_of(kSeries), "69.552 %"));
+  EXPECT_TRUE(has(summary_of(kSeries, "--steady-state"), "69.552 % (0.5 nines), exact\n"));
+  // From new, the mean is U (1 - (1 - exp(-x)) / x), with U = 1/11 and x = 11 (1/100 h + 1/10 h).
+  EXPECT_TRUE(has(summary_of("components: {a: {mttf: 100h, mttr: 10h}}\n"
+                             "services: {s: {through: a}}\n",
+                             "--horizon 11h"),
+                  "96.1818 % (1.4 nines), exact over 11 h from new; in the long run 90.9091 %"));
+  // 3 exp(-1) - 2 exp(-1.5), and 5/6 of 1,000 h.
+  const std::string mission = summary_of(two_of_three("1000h"), "--horizon 500h");
+  EXPECT_TRUE(has(mission, "65.738 % (exact)"));
+  EXPECT_TRUE(has(mission, "833.3 h (exact)"));
+  EXPECT_FALSE(has(summary_of(two_of_three("1y", kSlowStandby)), "exact"));
 }
 
 TEST(WithoutRepairs, AReliabilityWithoutATimeGivesNoMeanLife) {
@@ -196,7 +203,7 @@ groups:
 services: {orders: {through: db, workload: {writes: 200/s}}}
 )",
                       "--runs 1280 --set 'db.replication={mode: in_sync_set}'");
-  EXPECT_TRUE(has(result.stdout_text, "write latency"));
+  EXPECT_TRUE(has(result.stdout_text, "latency\n"));
   EXPECT_TRUE(has(result.stdout_text, "500 µs"));
 }
 

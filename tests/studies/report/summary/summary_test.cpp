@@ -7,15 +7,35 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/simulate.hpp"
 #include "studies/simulation/uncertainty/uncertainty.hpp"
+#include "tests/support/page_media.hpp"
 
 namespace nines::test::summary_test {
 namespace {
 
 using report::Language;
 using report::SummaryOptions;
+
+std::string text_of(const report::Section& section) {
+  std::string text;
+  for (const report::Block& block : section.blocks) {
+    if (const auto* const inner = std::get_if<report::Section>(&block)) text += text_of(*inner);
+    if (const auto* const table = std::get_if<report::Table>(&block)) {
+      for (const auto& row : table->rows)
+        text += join(row.cells, " | ", &report::Text::words) + "\n";
+    }
+    if (const auto* const lines = std::get_if<report::LabelledLines>(&block)) {
+      for (const auto& [label, words, actions] : *lines) {
+        text += fmt::format("{}: {}{}\n", label, words.words,
+                            join(actions, "", &report::Action::command));
+      }
+    }
+  }
+  return text;
+}
 
 /// Simulates a topology and samples its uncertain inputs, as `nines run` does.
 class SummarisedRun {
@@ -38,15 +58,14 @@ class SummarisedRun {
     return uncertainty_.value_or(InputUncertainty{}).services.at(0);
   }
 
-  /// Returns the summary as "label: text" lines, without wrapping.
-  std::string text(const SummaryOptions& options = {}) const {
+  report::Page page(const SummaryOptions& options) const {
     report::RunReportData data{*loaded_.topology, campaign_, result_.outcome, result_.estimates};
     if (uncertainty_) data.input_uncertainty = &*uncertainty_;
-    std::string text;
-    for (const report::SummaryLine& line : report::make_summary(data, options).lines)
-      text += fmt::format("{}: {}\n", line.label, line.text);
-    return text;
+    return report::make_summary(data, options).page;
   }
+
+  /// Returns the summary without wrapping: lines as "label: text", and rows as "cell | cell".
+  std::string text(const SummaryOptions& options = {}) const { return text_of(page(options)); }
 
  private:
   LoadResult loaded_;
@@ -79,18 +98,18 @@ services: {{shop: {{from: users, through: [gateway, pods], workload: {{reads: 50
 
 SummaryOptions import_options(Language language = Language::english) {
   return {.language = language,
+          .input_arguments = "shop.yaml --nodes 3",
           .import_summary = ImportSummary{{"2 workloads", "Deployment 2개"},
                                           {{"3 nodes", "노드 3개"}},
-                                          {{"a (no Service)", "a"}, {"b (a Job)", "b"}}},
-          .import_arguments = "shop.yaml --nodes 3"};
+                                          {{"a (no Service)", "a"}, {"b (a Job)", "b"}}}};
 }
 
 TEST(SummaryHeadline, CountsPartialOutagesByTheirShareOfRequests) {
   const SummarisedRun run(pods_behind_gateway_yaml("292.2h"), 512);  // down 30 min a year
   EXPECT_NEAR(failed_request_time_per_year_s(run.service()).value, 50 * 60.0, 90.0);
   const std::string text = run.text();
-  EXPECT_TRUE(matches(text, R"(\nDowntime: (49|50|51)[.\d]* min .*, (39|40|41) % of it partial)"));
-  EXPECT_TRUE(matches(text, R"(\(gateway-1\) (29|30|31) min \((59|60|61) %\), hangs of pods)"));
+  EXPECT_TRUE(matches(text, R"(\nDowntime: (49|50|51)[.\d]* min .*; (39|40|41) % of it while)"));
+  EXPECT_TRUE(matches(text, R"(gateway-1 crash \| (29|30|31) min \| (59|60|61) %\nhangs of pods)"));
 }
 
 TEST(SummaryHeadline, LeadsWithAvailabilityIfTheDowntimeExplainsTheFailedRequests) {
@@ -137,7 +156,7 @@ groups: {db: {policy: active_active, members: db-1}}
 services: {site: {from: users, through: db}}
 )",
                           4096);
-  EXPECT_TRUE(matches(run.text(), R"(Outages: typically last 6\d s; rare, long ones raise the )"
+  EXPECT_TRUE(matches(run.text(), R"(Outages: typically last 6\d s; long ones raise the )"
                                   R"(average to 1\d min\n)"));
 }
 
@@ -170,9 +189,8 @@ services:
   my-release-monitoring-graphs: {from: users, through: two, workload: {reads: 5/s}}
 )",
                           16);
-  EXPECT_TRUE(matches(run.text(),
-                      "^Service: my-release-monitoring-graphs\nAvailability: [^]*\n"
-                      "Service: my-release-monitoring-alerts\nAvailability: "));
+  EXPECT_TRUE(matches(
+      run.text(), R"(^my-release-monitoring-graphs \| 99.*\nmy-release-monitoring-alerts \| 99)"));
 }
 
 TEST(SummaryOfAnImport, SaysWhatWasReadAndWhoseFailureRatesItUses) {
@@ -182,15 +200,40 @@ TEST(SummaryOfAnImport, SaysWhatWasReadAndWhoseFailureRatesItUses) {
       64);
   const std::string text = run.text(import_options());
   EXPECT_TRUE(matches(text,
-                      "^Read: 2 workloads\nAssumed: 3 nodes\n"
-                      R"(Not read: a \(no Service\); b \(a Job\)\nAvailability: 99\.97)"));
+                      "^Availability: 99\\.97[^]*\nRead: 2 workloads\nAssumed: 3 nodes\n"
+                      R"(Not read: a \(no Service\); b \(a Job\)\n)"));
   EXPECT_TRUE(matches(text, R"(\nFull outages: 1[012]0 times a year; last \d+ s on average)"));
-  EXPECT_TRUE(matches(text, R"(Causes: crash failures .*, maintenance \(upgrade\) )"));
+  EXPECT_TRUE(matches(text, R"(\ngateway-1 crash \|[^]*\nmaintenance \(upgrade\) \|)"));
   EXPECT_TRUE(matches(text, "Not modelled: .*overload, deployments, human error\n"));
   EXPECT_TRUE(matches(text, "Inputs: failure rates and repair times are defaults of nines"));
-  EXPECT_TRUE(matches(text, "Next: `nines review shop.yaml --nodes 3` .*\nNext: `nines import`"));
+  EXPECT_TRUE(matches(text, "\nNext: .*:nines review shop.yaml --nodes 3\n$"));
   EXPECT_FALSE(matches(text, "objectives|Lost writes|nines spof|nines sources"));
   EXPECT_FALSE(matches(run.text(import_options(Language::korean)), R"(\b(the|of|in|and|year)\b)"));
+}
+
+constexpr const char* kShopWithObjectives = R"(components:
+  lb: {failures: {hardware: {mttf: 5y, mttr: 4h}}}
+  disk-[1..2]: {failures: {disk: {mttf: 30d, mttr: 1d}}}
+groups: {disks: {policy: active_active, members: disk-*}}
+services: {shop: {through: [lb, disks]}}
+objectives: {availability: 99 %, rto: 5min}
+)";
+
+TEST(SummaryPage, AnswersTheObjectivesThenDowntimeCausesWorstDayAndNextStep) {
+  const std::string text =
+      SummarisedRun(kShopWithObjectives, 1024)
+          .text({.input_arguments = "'a b.yaml'", .length = report::SummaryLength::brief});
+  EXPECT_TRUE(matches(text,
+                      R"(^Objectives: not all are met\nSLO .*\nRTO .*\nAvailability: .*\nDowntime)"
+                      R"([^]*down together \| [89]\.\d h \| 9\d %\n[^]*\ndisk-\* failure \| )"
+                      R"([^]*\nNext: .*nines review 'a b.yaml'\n)"));
+  EXPECT_FALSE(matches(text, "none|input uncertainty|Outages"));
+}
+
+TEST(SummaryPage, HasTheSameFiguresInEachMedium) {
+  const SummarisedRun run(kShopWithObjectives, 256);
+  for (const Language language : {Language::english, Language::korean})
+    expect_same_figures_in_each_medium(run.page({.language = language}));
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
+#include <regex>
 
 #include "tests/support/files.hpp"
 #include "tests/support/program.hpp"
@@ -131,7 +132,7 @@ TEST_F(Verdicts, FailedRequestsCountAgainstAvailabilityUnlessPermitted) {
   };
   const CommandResult checked = run_command("run --runs 128 --check", topology(""));
   EXPECT_EQ(checked.exit_code, 1);
-  EXPECT_TRUE(has_text(checked.stdout_text, "% of it partial") &&
+  EXPECT_TRUE(has_text(checked.stdout_text, "% of it while only") &&
               has_text(checked.stdout_text, "MISSED on average"))
       << checked.stdout_text;
 
@@ -286,7 +287,8 @@ TEST_F(Verdicts, DowntimeWaitingForAHostIsNotAttributedToLoad) {
       "{f: {mttf: 10d, mttr: 6h}}}, "
       "'p-[1..2]': {kind: node, runs_on: {hosts: h-*}}}\n"
       "groups: {g: {policy: active_active, members: p-*}}\nservices: {s: {from: u, through: g}}\n");
-  EXPECT_TRUE(has_text(result.stdout_text, "h-1 and h-2 down together 5.")) << result.stdout_text;
+  EXPECT_TRUE(std::regex_search(result.stdout_text, std::regex("h-1 and h-2 down together +5[.]")))
+      << result.stdout_text;
 }
 
 std::string priced_standby_pair_yaml() {

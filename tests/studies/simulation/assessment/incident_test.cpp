@@ -201,7 +201,7 @@ TEST(Incidents, ThatMissAnObjectiveAreNotHiddenWithTheirService) {
       run_on_topology("run", "components:\n  users: {kind: client}\n" + components + "groups:\n" +
                                  groups + "services:\n" + services)
           .stdout_text;
-  EXPECT_NE(summary.find("an objective is MISSED by s6"), std::string::npos) << summary;
+  EXPECT_NE(summary.find("s6: MISSED on n6"), std::string::npos) << summary;
 }
 
 TEST(Incidents, TellABadReleaseFromTheOthers) {
