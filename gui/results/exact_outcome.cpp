@@ -6,6 +6,7 @@
 #include "engine/solve/explore.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines::gui {
@@ -21,11 +22,14 @@ ExactOutcome try_exact_solver(const LazilyCompiledTopology& topology, Distributi
                           [](const DistributionPtr& d) { return d->depends_on_start_time(); }))
     return {.obstacle = Obstacle::calendar};
   ExactSolverOptions request;
+  request.horizon_s = common_mission_time_s(topology);
   request.interrupted = &cancelled;
   request.interchangeable_sets = find_interchangeable_components(topology, system);
   request.avoid_lumping_if_small = true;
   try {
-    return {.solution = std::make_shared<ExactSolution>(solve_exact(system, request))};
+    auto solution = std::make_shared<ExactSolution>(solve_exact(system, request));
+    request.interrupted = nullptr;
+    return {.solution = std::move(solution), .request = request};
   } catch (const NotMarkovian& error) {
     // Name an obstacle that exponential times would not remove, if there is one.
     const std::vector<NotMarkovian::Reason>& reasons = error.reasons();

@@ -24,6 +24,7 @@ struct ExactOutcome {
     fleet,
   };
   std::shared_ptr<const ExactSolution> solution = {};
+  ExactSolverOptions request = {};  ///< that gave the solution
   Obstacle obstacle = Obstacle::none;
   std::string source_name = {};  ///< the failure mode, timer or quantity that is the obstacle
 

@@ -1,13 +1,13 @@
-// Shows the exact results from the Markov chain beside the simulated estimates.
+// Solves the Markov chain in the background, and shows the page of `nines solve` with the simulated
+// estimates beside the exact values.
 #pragma once
 
 #include <QPushButton>
-#include <QTableWidget>
 
 #include "gui/document/document.hpp"
+#include "gui/pages/page_view.hpp"
 #include "gui/results/exact_outcome.hpp"
 #include "gui/results/result_snapshot.hpp"
-#include "gui/style/style.hpp"
 
 namespace nines::gui {
 
@@ -17,7 +17,8 @@ class ExactView final : public QWidget {
   /// `simulation` is shown beside the exact values if it comes from the same topology.
   ExactView(Document& document, const DisplayedSimulationResult& simulation);
   void start_markov_solver(DistributionForm form = DistributionForm::as_written);
-  QString solver_note_text() const { return note_label_->text(); }
+  /// Returns the text of the page. It ends in "…" while the solver runs.
+  QString solver_note_text() const { return view_->accessibleDescription(); }
 
  Q_SIGNALS:
   void status_message(const QString& text);
@@ -27,21 +28,21 @@ class ExactView final : public QWidget {
   void changeEvent(QEvent* event) override;
 
  private:
-  void update_controls();
-  void update_table();
-  /// `simulated_service` is null if there is no simulation to compare with.
-  void add_service_rows(const ExactService& s, const ServiceEstimates* simulated_service);
+  enum class Fallback : unsigned char { approximate, simulate };
+
+  void update_view();
+  report::Page solution_page() const;
+  report::Page page_without_solution() const;
 
   Document& document_;
   const DisplayedSimulationResult& simulation_result_;
   BackgroundTask solve_task_;
   ExactOutcome outcome_;
+  QString error_;  ///< why the solver failed, other than for an obstacle
   DistributionForm form_ = DistributionForm::as_written;
   QPushButton* solve_button_;
-  QPushButton* approximate_button_;
-  QPushButton* simulate_button_;
-  ThemedLabel* note_label_;
-  QTableWidget* table_;
+  QPushButton* save_button_;
+  PageView* view_;
 };
 
 }  // namespace nines::gui

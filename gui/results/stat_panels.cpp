@@ -134,11 +134,6 @@ double add_panel_contents(PaintedPage& page, double y, std::span<const report::K
 
 }  // namespace
 
-QColor Theme::*tone_color(report::Tone tone) {
-  constexpr std::array kColors{&Theme::text, &Theme::good, &Theme::warning, &Theme::bad};
-  return kColors.at(static_cast<std::size_t>(tone));
-}
-
 double add_stat_panels(PaintedPage& page, double y, std::span<const report::KeyFigure> figures,
                        Remedies* remedies) {
   const auto total = static_cast<double>(figures.size());

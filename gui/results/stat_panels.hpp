@@ -3,13 +3,11 @@
 
 #include <span>
 
+#include "gui/pages/page_layout.hpp"
 #include "gui/results/remedies.hpp"
-#include "gui/style/painted_page.hpp"
 #include "studies/report/summary/key_figures.hpp"
 
 namespace nines::gui {
-
-QColor Theme::*tone_color(report::Tone tone);
 
 /// Adds a panel for each figure, side by side if they fit, and returns the bottom y. With
 /// `remedies`, a panel offers to enter the input that its figure lacks.

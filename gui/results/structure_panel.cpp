@@ -4,13 +4,17 @@
 #include <cmath>
 #include <numeric>
 
+#include <QDialog>
+#include <QDialogButtonBox>
 #include <QEvent>
 #include <QVBoxLayout>
 
+#include "gui/pages/page_view.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/run/spof_page.hpp"
 #include "studies/report/summary/headline.hpp"
 
 namespace nines::gui {
@@ -31,6 +35,7 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   start_button_->setObjectName("find-spofs");
   double_button_ = make_button(ButtonRole::outline, "double-spof");
   double_button_->setText(double_button_text(""));
+  report_button_ = make_button(ButtonRole::link, "spof-report");
   overlay_selector_ = new QComboBox;
   overlay_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   service_box_ = new QComboBox;
@@ -44,6 +49,7 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   toolbar->addWidget(overlay_selector_);
   toolbar->addWidget(service_box_);
   toolbar->addWidget(double_button_);
+  toolbar->addWidget(report_button_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(2 * kSpacing, kSpacing, kSpacing, 0);
   layout->addLayout(toolbar);
@@ -51,8 +57,8 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   layout->addWidget(table_, 1);
   layout->addStretch();
   retranslator_.add_text_setter([this] {
-    start_button_->setText(analyses_by_service_.empty() ? tr("Find single points of failure")
-                                                        : tr("Clear"));
+    start_button_->setText(analyses().empty() ? tr("Find single points of failure") : tr("Clear"));
+    report_button_->setText(tr("Full report…"));
     const int row = std::max(0, overlay_selector_->currentIndex());
     const QSignalBlocker blocker(overlay_selector_);
     overlay_selector_->clear();
@@ -64,20 +70,21 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
     update_table();
   });
   connect(start_button_, &QPushButton::clicked, this,
-          [this] { analyses_by_service_.empty() ? start_analysis() : clear(); });
+          [this] { analyses().empty() ? start_analysis() : clear(); });
   connect(overlay_selector_, &QComboBox::currentIndexChanged, this,
           [this](int row) { show_on_canvas(static_cast<StructureOverlay>(std::max(0, row))); });
   connect(service_box_, &QComboBox::currentIndexChanged, this, &StructurePanel::update_table);
   connect(table_, &QTableWidget::currentCellChanged, this, &StructurePanel::update_marks);
   connect(table_, &QTableWidget::currentCellChanged, this, &StructurePanel::update_double_button);
   connect(double_button_, &QPushButton::clicked, this, &StructurePanel::double_current_element);
+  connect(report_button_, &QPushButton::clicked, this, &StructurePanel::show_report);
   connect(&analysis_task_, &BackgroundTask::failed, this, &StructurePanel::status_message);
   connect(&analysis_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     if (is_running) note_label_->setText(tr("analysing…"));
   });
   connect(&document_, &Document::changed, this, [this] {
     analysis_task_.cancel();
-    if (!analyses_by_service_.empty()) clear();
+    if (!analyses().empty()) clear();
   });
   connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks(); });
 }
@@ -94,21 +101,16 @@ void StructurePanel::start_analysis() {
   }
   analysis_task_.start(
       [this, topology = document_.validated_topology()](const std::atomic<bool>& cancelled) {
-        std::vector<StructuralAnalysis> analyses;
-        StructuralAnalysisOptions options;
-        options.wiring = std::make_shared<const TopologyStructureIndex>(*topology);
-        const std::vector<SingleFailureEffects> simulated =
-            simulate_single_failures(*topology, &cancelled);
-        for (std::size_t s = 0; s < topology->services.size() && !cancelled; ++s) {
-          analyses.push_back(analyse_structure_with_spofs(*topology, s, options, simulated[s]));
-        }
-        return BackgroundTask::Completion([this, analyses = std::move(analyses)] {
-          analyses_by_service_ = analyses;
+        const auto result = std::make_shared<const report::SpofResult>(
+            report::analyse_spofs(*topology, {.interrupted = &cancelled}));
+        return BackgroundTask::Completion([this, topology, result] {
+          result_ = result;
+          topology_ = topology;
           const QSignalBlocker blocker(service_box_);
           service_box_->clear();
-          for (const StructuralAnalysis& s : analyses_by_service_)
+          for (const StructuralAnalysis& s : analyses())
             service_box_->addItem(to_qstring(s.service));
-          service_box_->setVisible(analyses_by_service_.size() > 1);
+          service_box_->setVisible(analyses().size() > 1);
           start_button_->setText(tr("Clear"));
           update_table();
           Q_EMIT finished();
@@ -118,15 +120,40 @@ void StructurePanel::start_analysis() {
 
 void StructurePanel::clear() {
   analysis_task_.cancel();
-  analyses_by_service_.clear();
+  result_.reset();
   start_button_->setText(tr("Find single points of failure"));
   scene_.clear_marks();
   update_table();
 }
 
+const std::vector<StructuralAnalysis>& StructurePanel::analyses() const {
+  static const std::vector<StructuralAnalysis> kNone;
+  return result_ ? result_->services : kNone;
+}
+
+void StructurePanel::show_report() {
+  auto* const dialog = new QDialog(this);
+  dialog->setAttribute(Qt::WA_DeleteOnClose);
+  dialog->setWindowTitle(tr("Single points of failure and cut sets"));
+  dialog->resize(window()->size() * 0.85);
+  auto* const view = new PageView("spof");
+  view->setAccessibleName(dialog->windowTitle());
+  view->show_page(report::spof_page(*result_, ui_language()));
+  auto* const buttons = new QDialogButtonBox;
+  connect(buttons->addButton(tr("Save…"), QDialogButtonBox::ActionRole), &QPushButton::clicked,
+          view, &PageView::save_as);
+  buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
+  connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+  connect(view, &PageView::status_message, this, &StructurePanel::status_message);
+  auto* const layout = new QVBoxLayout(dialog);
+  layout->addWidget(view, 1);
+  layout->addWidget(buttons);
+  dialog->open();
+}
+
 const StructuralAnalysis* StructurePanel::current_analysis() const {
   const auto s = static_cast<std::size_t>(std::max(0, service_box_->currentIndex()));
-  return s < analyses_by_service_.size() ? &analyses_by_service_[s] : nullptr;
+  return s < analyses().size() ? &analyses()[s] : nullptr;
 }
 
 void StructurePanel::show_on_canvas(StructureOverlay overlay) {
@@ -142,8 +169,9 @@ void StructurePanel::update_table() {
   const QSignalBlocker blocker(table_);
   table_->setRowCount(0);
   const StructuralAnalysis* s = current_analysis();
-  service_box_->setVisible(analyses_by_service_.size() > 1);
+  service_box_->setVisible(analyses().size() > 1);
   table_->setVisible(s != nullptr);
+  report_button_->setVisible(s != nullptr);
   if (s == nullptr) {
     double_button_->hide();
     note_label_->setText(
@@ -215,8 +243,7 @@ void StructurePanel::list_cut_sets(const StructuralAnalysis& s) {
 
 QString StructurePanel::note_text(const StructuralAnalysis& s) const {
   const bool has_probabilities = s.why_no_probabilities.empty();
-  QStringList notes{s.spofs.empty() ? tr("No single point of failure.")
-                                    : tr("Single points of failure: %1.").arg(s.spofs.size())};
+  QStringList notes{to_qstring(spof_answer(ui_localiser(), *result_, s).words) + "."};
   if (has_probabilities && s.is_exact() && s.unavailability_low > 0) {
     notes << tr("%1 nines if failover were instant.")
                  .arg(to_qstring(report::format_nines(-std::log10(s.unavailability_low))));

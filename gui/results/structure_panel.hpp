@@ -1,7 +1,8 @@
 // A panel that lists single points of failure, cut sets and importance, and marks the canvas.
 #pragma once
 
-#include <QCheckBox>
+#include <memory>
+
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -10,6 +11,10 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
+
+namespace nines::report {
+struct SpofResult;
+}
 
 namespace nines::gui {
 
@@ -21,7 +26,7 @@ class StructurePanel final : public QWidget {
   void start_analysis();
   void clear();
   bool is_running() const { return analysis_task_.is_running(); }
-  const std::vector<StructuralAnalysis>& analyses() const { return analyses_by_service_; }
+  const std::vector<StructuralAnalysis>& analyses() const;
   QTableWidget* table() const { return table_; }
   enum class StructureOverlay : unsigned char { spofs, cut_sets, importance };
   void show_on_canvas(StructureOverlay overlay);
@@ -41,6 +46,8 @@ class StructurePanel final : public QWidget {
   void list_spofs(const StructuralAnalysis& s);
   void list_cut_sets(const StructuralAnalysis& s);
   QString note_text(const StructuralAnalysis& s) const;
+  /// Opens a window with the page of `nines spof`.
+  void show_report();
   void update_marks();
   void update_double_button();
   void double_current_element();
@@ -52,12 +59,14 @@ class StructurePanel final : public QWidget {
   CanvasScene& scene_;
   BackgroundTask analysis_task_;
   Retranslator retranslator_;
-  std::vector<StructuralAnalysis> analyses_by_service_;
+  LazilyCompiledTopologyPtr topology_;  ///< which `result_` refers to
+  std::shared_ptr<const report::SpofResult> result_;
   StructureOverlay overlay_ = StructureOverlay::spofs;
   bool is_updating_marks_ = false;
 
   QPushButton* start_button_;
   QPushButton* double_button_;
+  QPushButton* report_button_;
   QComboBox* overlay_selector_;
   QComboBox* service_box_;
   QLabel* note_label_;

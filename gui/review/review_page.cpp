@@ -15,7 +15,8 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/planning/review/review.hpp"
-#include "studies/report/review/review_output.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/review/review_page.hpp"
 
 namespace nines::gui {
 namespace {
@@ -28,7 +29,10 @@ ReviewPage::ReviewPage(Document& document, std::function<bool()> confirm_discard
     : document_(document),
       confirm_discard_changes_(std::move(confirm_discard_changes)),
       edited_notice_(new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning)),
-      summary_view_(new PaintedPageView("review")),
+      summary_view_(new PageView("review",
+                                 [this](const std::any& request) {
+                                   copy_change(std::any_cast<report::CopyAdvice>(request));
+                                 })),
       form_(new ImportForm) {
   edited_notice_->setObjectName("review-notice");
   edited_notice_->setWordWrap(true);
@@ -50,6 +54,7 @@ ReviewPage::ReviewPage(Document& document, std::function<bool()> confirm_discard
     summary_view_->setAccessibleName(tr("Review"));
     progress_bar_->setAccessibleName(tr("Progress"));
     markdown_button_->setText(tr("Copy as Markdown"));
+    save_button_->setText(tr("Save…"));
     edited_notice_->setText(
         tr("The design has been edited. This page is about the files and ignores those edits."));
     update_view();
@@ -63,6 +68,8 @@ ReviewPage::ReviewPage(Document& document, std::function<bool()> confirm_discard
     progress_bar_->setValue(
         static_cast<int>(kReviewProgressSteps * review_control_->fraction_done));
   });
+  connect(save_button_, &QPushButton::clicked, summary_view_, &PageView::save_as);
+  connect(summary_view_, &PageView::status_message, this, &ReviewPage::status_message);
   connect(form_, &ImportForm::import_requested, this, &ReviewPage::import_again);
   connect(&document_, &Document::changed, this, &ReviewPage::update_edited_notice);
   connect(&document_, &Document::opened, this, [this] {
@@ -80,6 +87,7 @@ ReviewPage::~ReviewPage() { review_control_->stop_requested = true; }
 QLayout* ReviewPage::make_toolbar() {
   start_button_ = make_button(ButtonRole::outline, "start-review");
   markdown_button_ = make_button(ButtonRole::normal, "copy-review");
+  save_button_ = make_button(ButtonRole::normal, "save-review");
   progress_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   progress_bar_ = new QProgressBar;
   progress_bar_->setRange(0, kReviewProgressSteps);
@@ -88,12 +96,14 @@ QLayout* ReviewPage::make_toolbar() {
   auto* row = new FlowLayout;
   row->addWidget(start_button_);
   row->addWidget(markdown_button_);
+  row->addWidget(save_button_);
   row->addWidget(progress_label_);
   connect(start_button_, &QPushButton::clicked, this,
           [this] { is_running() ? stop() : start_review(); });
   connect(markdown_button_, &QPushButton::clicked, this, [this] {
     if (!review_) return;
-    const std::string markdown = report::review_markdown(*review_, files_->result, ui_language());
+    const std::string markdown =
+        page_markdown(report::review_page(*review_, files_->result, ui_language()));
     copy_to_clipboard(with_short_import_paths(*files_, to_qstring(markdown)));
   });
   return row;
@@ -123,6 +133,9 @@ void ReviewPage::finish_import(std::shared_ptr<const ImportedFiles> files, LoadR
   files_ = std::move(files);
   discard_review();
   form_->show_files(*files_);
+  summary_view_->input_paths.clear();
+  for (const SourceText& source : files_->result.sources)
+    summary_view_->input_paths.push_back(source.path());
   if (!files_->succeeded()) return;
   Q_EMIT about_to_open_topology();
   is_opening_topology_ = true;
@@ -169,7 +182,16 @@ void ReviewPage::discard_review() {
 }
 
 /// Offers each piece of code in a menu, and the whole change. Without code, copies the latter.
-void ReviewPage::copy_change(const QStringList& code, const QString& whole_text) {
+void ReviewPage::copy_change(const report::CopyAdvice& change) {
+  if (!files_) return;
+  report::Page page(ui_language());
+  page.add(change.advice);
+  const QString whole_text =
+      with_short_import_paths(*files_, to_qstring(page_text(page, report::AnsiStyle(false))));
+  const QStringList parts = to_qstring(change.edit).split('`');
+  QStringList code;
+  for (qsizetype i = 1; i + 1 < parts.size(); i += 2) code << parts[i];
+  code.removeDuplicates();
   if (code.isEmpty()) return copy_to_clipboard(whole_text);
   auto* menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -197,6 +219,7 @@ void ReviewPage::update_view() {
   start_button_->setText(is_running() ? tr("Stop") : tr("Start the review"));
   start_button_->setVisible(is_running() || (files_ && files_->succeeded()));
   markdown_button_->setVisible(review_ && !is_importing);
+  save_button_->setVisible(review_ && !is_importing);
   progress_label_->setText(is_importing   ? tr("Reading the files…")
                            : is_reviewing ? tr("Simulating each change…")
                                           : QString());
@@ -204,14 +227,8 @@ void ReviewPage::update_view() {
   is_reviewing ? progress_timer_.start() : progress_timer_.stop();
   form_->setVisible(files_ != nullptr);
   form_->setEnabled(files_ != nullptr);
-  summary_view_->set_layout_callback(
-      [this, files = is_importing ? nullptr : files_, review = review_](PaintedPage& page) {
-        if (!files) return;
-        lay_out_review(page, *files, review.get(),
-                       [this](const QStringList& code, const QString& whole_text) {
-                         copy_change(code, whole_text);
-                       });
-      });
+  summary_view_->show_page(files_ && !is_importing ? page_about_import(*files_, review_.get())
+                                                   : report::Page(ui_language()));
   update_edited_notice();
   Q_EMIT state_changed();
 }

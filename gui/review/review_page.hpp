@@ -1,6 +1,6 @@
 // The Review page: imports another product's configuration in the background, shows what was read,
 // and ranks the changes that are worth making. Start here. import_form.hpp is the panel with the
-// files and the user's answers, and review_summary.hpp lays out the rest.
+// files and the user's answers, and review_summary.hpp builds the page.
 #pragma once
 
 #include <atomic>
@@ -12,13 +12,16 @@
 #include <QTimer>
 
 #include "gui/document/document.hpp"
+#include "gui/pages/page_view.hpp"
 #include "gui/review/imported_files.hpp"
-#include "gui/style/painted_page.hpp"
 #include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines {
 struct Review;
+}
+namespace nines::report {
+struct CopyAdvice;
 }
 
 namespace nines::gui {
@@ -70,7 +73,7 @@ class ReviewPage final : public QWidget {
   void import_again(const ImportRequest& request);
   void finish_import(std::shared_ptr<const ImportedFiles> files, LoadResult topology);
   void discard_review();
-  void copy_change(const QStringList& code, const QString& whole_text);
+  void copy_change(const report::CopyAdvice& change);
   void copy_to_clipboard(const QString& text);
   void update_view();
   void update_edited_notice();
@@ -92,9 +95,10 @@ class ReviewPage final : public QWidget {
   ThemedLabel* progress_label_ = nullptr;
   QProgressBar* progress_bar_ = nullptr;
   QPushButton* markdown_button_ = nullptr;
+  QPushButton* save_button_ = nullptr;
   QPushButton* start_button_ = nullptr;
   ThemedLabel* edited_notice_;
-  PaintedPageView* summary_view_;
+  PageView* summary_view_;
   ImportForm* form_;
 };
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include <QFontDatabase>
 #include <QHelpEvent>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -54,10 +55,18 @@ std::vector<std::pair<double, double>> extract_code_extents(QString& line,
   return extents;
 }
 
+QFont font_of(const PaintedPage::TextStyle& style) {
+  const QFont proportional = unscaled_font(style.size, style.weight);
+  if (!style.is_monospaced) return proportional;
+  QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+  font.setPixelSize(proportional.pixelSize() - 1);  // looks as large
+  return font;
+}
+
 }  // namespace
 
 double PaintedPage::text_width(const QString& text, const TextStyle& style) {
-  return QFontMetricsF(unscaled_font(style.size, style.weight)).horizontalAdvance(text);
+  return QFontMetricsF(font_of(style)).horizontalAdvance(text);
 }
 
 double PaintedPage::button_width(const QString& text, ButtonRole role) {
@@ -74,7 +83,7 @@ QRectF PaintedPage::add_button(Button button, QPointF position) {
 QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPointF position,
                              double width) {
   if (text.isEmpty()) return {position, QSizeF(0, 0)};
-  const QFont font = unscaled_font(style.size, style.weight);
+  const QFont font = font_of(style);
   const QFontMetricsF metrics(font);
   const double height = line_height(style.size);
   QRectF bounds;
@@ -129,12 +138,12 @@ void PaintedPage::add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color
 
 void PaintedPage::add_custom_drawing(const QRectF& box, std::function<void(QPainter&)> paint) {
   height_ = std::max(height_, box.bottom());
-  paint_calls_.push_back(std::move(paint));
+  drawings_.push_back({box, std::move(paint)});
 }
 
 void PaintedPage::paint(QPainter& painter) const {
   painter.setRenderHint(QPainter::Antialiasing);
-  for (const auto& paint_call : paint_calls_) paint_call(painter);
+  for (const Drawing& drawing : drawings_) drawing.paint(painter);
 }
 
 PaintedPage::Hotspot PaintedPage::hotspot_at(QPointF position) const {

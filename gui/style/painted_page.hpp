@@ -25,6 +25,12 @@ class PaintedPage {
     FontWeight weight = FontWeight::normal;
     Qt::AlignmentFlag align = Qt::AlignLeft;
     bool marks_code = false;  ///< shades the text between `backticks`, and hides the backticks
+    bool is_monospaced = false;
+  };
+
+  struct Drawing {
+    QRectF box;
+    std::function<void(QPainter&)> paint;
   };
 
   struct Hotspot {
@@ -70,6 +76,7 @@ class PaintedPage {
   void paint(QPainter& painter) const;
   /// Returns the hotspot that contains `position` and whose centre is nearest, or an empty one.
   Hotspot hotspot_at(QPointF position) const;
+  const std::vector<Drawing>& drawings() const { return drawings_; }
   const std::vector<Hotspot>& hotspots() const { return hotspots_; }
   const std::vector<Button>& buttons() const { return buttons_; }
   /// Returns all text on the page, for screen readers.
@@ -79,7 +86,7 @@ class PaintedPage {
   const Theme* theme_;
   double width_;
   double height_ = 0.0;
-  std::vector<std::function<void(QPainter&)>> paint_calls_;
+  std::vector<Drawing> drawings_;
   std::vector<Hotspot> hotspots_;
   std::vector<Button> buttons_;
   QStringList texts_;
@@ -88,7 +95,7 @@ class PaintedPage {
 using PageLayoutCallback = std::function<void(PaintedPage&)>;
 
 /// Shows a painted page at the widget's width, with a scroll bar if the page is taller.
-class PaintedPageView final : public QAbstractScrollArea {
+class PaintedPageView : public QAbstractScrollArea {
   Q_OBJECT
  public:
   explicit PaintedPageView(const QString& object_name);

@@ -2,6 +2,51 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko_KR">
 <context>
+    <name>BlockFlow</name>
+    <message>
+        <source>Hide</source>
+        <translation>접기</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>펼치기</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>복사</translation>
+    </message>
+</context>
+<context>
+    <name>PageFile</name>
+    <message>
+        <source>The file name must end in .pdf or .html.</source>
+        <translation>파일 이름은 .pdf 또는 .html로 끝나야 합니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PageView</name>
+    <message>
+        <source>Copy as text</source>
+        <translation>텍스트로 복사</translation>
+    </message>
+    <message>
+        <source>Save as PDF or HTML…</source>
+        <translation>PDF 또는 HTML로 저장…</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Save the page</source>
+        <translation>페이지 저장</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1에 저장했습니다.</translation>
+    </message>
+</context>
+<context>
     <name>Charts</name>
     <message>
         <source>Images (*.png *.svg *.pdf)</source>
@@ -1194,22 +1239,6 @@
         <translation>'%1': 의존 대상이 아니므로 무시했습니다</translation>
     </message>
     <message>
-        <source>and %1 more</source>
-        <translation>외 %1개</translation>
-    </message>
-    <message>
-        <source>Saves %1</source>
-        <translation>%1 절감</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>복사</translation>
-    </message>
-    <message>
-        <source>Copy what to write</source>
-        <translation>작성할 내용 복사</translation>
-    </message>
-    <message>
         <source>The files cannot be imported</source>
         <translation>파일을 가져올 수 없습니다</translation>
     </message>
@@ -1224,10 +1253,6 @@
     <message>
         <source>The warnings below may change these figures.</source>
         <translation>아래 경고에 따라 이 수치가 달라질 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>What was imported</source>
-        <translation>가져온 내용</translation>
     </message>
     <message>
         <source>Warnings</source>
@@ -2037,14 +2062,6 @@
 <context>
     <name>nines::gui::ExactView</name>
     <message>
-        <source>Approximation: each time was replaced by an exponential one of the same mean. Steady-state solution, %1 states.</source>
-        <translation>근삿값: 모든 시간을 평균이 같은 지수 분포로 바꿨습니다. 상태 %1개, 장기 평균입니다.</translation>
-    </message>
-    <message>
-        <source>exponential times</source>
-        <translation>지수 분포 근사</translation>
-    </message>
-    <message>
         <source>Simulate instead</source>
         <translation>대신 시뮬레이션</translation>
     </message>
@@ -2077,44 +2094,12 @@
         <translation>정확한 값</translation>
     </message>
     <message>
-        <source>service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>metric</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>exact</source>
-        <translation>정확한 값</translation>
-    </message>
-    <message>
-        <source>simulated</source>
-        <translation>시뮬레이션</translation>
-    </message>
-    <message>
-        <source>in confidence interval</source>
-        <translation>신뢰 구간 안</translation>
-    </message>
-    <message>
         <source>If all distributions are exponential, a Markov chain gives exact results with no sampling error.</source>
         <translation>모든 시간이 지수 분포를 따르면 마르코프 체인으로 난수 없이 정확한 값을 구합니다.</translation>
     </message>
     <message>
-        <source>yes</source>
-        <translation>예</translation>
-    </message>
-    <message>
-        <source>no</source>
-        <translation>아니요</translation>
-    </message>
-    <message>
-        <source>Steady-state solution, %1 states. A simulation starts with all components new, so it can differ slightly.</source>
-        <translation>상태 %1개, 장기 평균입니다. 시뮬레이션은 모두 새것일 때 시작하므로 초기 구간만큼 다릅니다.</translation>
-    </message>
-    <message>
-        <source>share of %1</source>
-        <translation>%1 비중</translation>
+        <source>Save…</source>
+        <translation>저장…</translation>
     </message>
 </context>
 <context>
@@ -3981,6 +3966,10 @@
         <source>Simulating each change…</source>
         <translation>변경마다 시뮬레이션하는 중…</translation>
     </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::SlideView</name>
@@ -4238,10 +4227,6 @@
         <translation>개수</translation>
     </message>
     <message>
-        <source>No single point of failure.</source>
-        <translation>단일 장애점이 없습니다.</translation>
-    </message>
-    <message>
         <source>%1 nines if failover were instant.</source>
         <translation>장애 조치에 시간이 들지 않는다면 %1 나인입니다.</translation>
     </message>
@@ -4262,8 +4247,16 @@
         <translation>SPOF</translation>
     </message>
     <message>
-        <source>Single points of failure: %1.</source>
-        <translation>단일 장애점: %1개</translation>
+        <source>Full report…</source>
+        <translation>전체 보고서…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>닫기</translation>
     </message>
 </context>
 <context>

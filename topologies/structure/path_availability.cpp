@@ -203,6 +203,12 @@ class RequestPathAvailabilityEvaluator {
       return Message("a placement group of '{}' has too few healthy disks", group.name);
     if (group.cut_set_model.members_per_set > 0)
       return Message("a mirror or parity set of '{}' has too few healthy disks", group.name);
+    // The user has not written the group that the loader puts around a lone component of a path.
+    if (group.members.size() == 1 && !group.members.front().is_group) {
+      const std::string& member = topology_.components[group.members.front().index].name;
+      if (group.name.starts_with(member + "-group"))
+        return Message("requests cannot pass through '{}'", member);
+    }
     if (count == 0) return Message("'{}' has no healthy members", group.name);
     return Message({count == 1, "'{}' has only {} healthy member but needs {}",
                     "'{}' has only {} healthy members but needs {}"},

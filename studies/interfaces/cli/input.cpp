@@ -11,6 +11,7 @@
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/parts_json.hpp"
+#include "studies/report/page/renderers.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "topologies/editing/changes/generator.hpp"
 #include "topologies/editing/operations/alternatives.hpp"
@@ -219,6 +220,11 @@ void print_result(const std::string& result, const LoadedInput& input,
     print_import_summary_to_stderr(input);
     report::print_stdout(result);
   }
+}
+
+void print_page(report::Page page, const LoadedInput& input, const report::OutputOptions& output) {
+  if (input.imported) page.add(report::import_section(input.imported->summary, page.language));
+  report::print_stdout(page_for_stdout(page, output));
 }
 
 void print_import_summary_to_stderr(const LoadedInput& input) {

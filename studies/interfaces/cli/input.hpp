@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "studies/interfaces/cli/command.hpp"
+#include "studies/report/page/page.hpp"
 #include "topologies/editing/what_if.hpp"
 #include "topologies/importing/import.hpp"
 
@@ -70,6 +71,8 @@ std::vector<std::string> input_paths(const LoadedInput& input);
 /// "import" of JSON, and on standard error for CSV. The result for a topology is printed as it is.
 void print_result(const std::string& result, const LoadedInput& input,
                   const report::OutputOptions& output);
+/// Prints a page as text or Markdown, with those lines at its end.
+void print_page(report::Page page, const LoadedInput& input, const report::OutputOptions& output);
 /// For output that has no place for these lines. Prints nothing for a topology.
 void print_import_summary_to_stderr(const LoadedInput& input);
 

@@ -14,7 +14,8 @@
 #include "studies/planning/review/topology_changes.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/review_json.hpp"
-#include "studies/report/review/review_output.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/review/review_page.hpp"
 #include "topologies/editing/changes/generator.hpp"
 
 namespace nines::cli {
@@ -27,11 +28,9 @@ struct ReviewCommandOptions {
   std::string horizon;
   std::string precision;
   std::string store_path;
-  std::string language = "en";
   unsigned effort = 1;
   unsigned threads = 0;
   bool steady_state = false;
-  bool print_markdown = false;
   report::OutputOptions output;
 };
 
@@ -61,13 +60,11 @@ int execute_review(const ReviewCommandOptions& options, const Workers& workers) 
     report::print_stderr("Nothing to report: stopped before anything was measured.\n");
     return interrupted_exit_code();
   }
-  const report::Language language =
-      options.language == "ko" ? report::Language::korean : report::Language::english;
-  report::print_stdout(options.output.json ? report::review_json(review, imported, stop_reason())
-                       : options.print_markdown
-                           ? report::review_markdown(review, imported, language)
-                           : report::review_terminal_text(review, imported, language,
-                                                          report::AnsiStyle(options.output)));
+  const report::OutputOptions& output = options.output;
+  report::print_stdout(
+      output.json
+          ? report::review_json(review, imported, stop_reason())
+          : page_for_stdout(report::review_page(review, imported, output.language), output));
   return review.is_complete ? kSuccess : interrupted_exit_code();
 }
 
@@ -102,11 +99,8 @@ void add_review_command(Command& program) {
   add_steady_state_flag(command, options->steady_state);
   add_threads_option(command, options->threads);
   command.add_flag("--json", options->output.json, "Print the result as JSON");
-  command.add_flag("--markdown", options->print_markdown, "Print the result as Markdown")
-      .excludes("--json");
-  command.add_option("--language", options->language, "Language of the review. Default: en")
-      .one_of({"en", "ko"})
-      .excludes("--json");
+  add_markdown_flag(command, options->output);
+  add_language_option(command, options->output);
   command.add_flag("--quiet", options->output.quiet, "Do not show progress");
   add_color_option(command, options->output);
   add_time_limit_option(command);

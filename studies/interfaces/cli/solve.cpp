@@ -12,7 +12,7 @@
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/solve_json.hpp"
-#include "studies/report/run/solve_output.hpp"
+#include "studies/report/run/solve_page.hpp"
 #include "studies/simulation/estimate/campaign.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/exact/exact.hpp"
@@ -81,6 +81,15 @@ void check_time_homogeneous(const Topology& topology, const System& system) {
   }
 }
 
+void print_solution(const report::SolutionWithInputs& result, const LoadedInput& input,
+                    const report::OutputOptions& output) {
+  if (report::wants_text_output(output))
+    return print_page(solve_page(result, output.language), input, output);
+  print_result(output.json ? format_solution_json(result)
+                           : format_solution_csv(result, output.dataframe_csv),
+               input, output);
+}
+
 int execute_solve(const SolveOptions& options) {
   const LoadedInput input = load_input_printing_errors(options.input);
   const LoadResult& loaded = input.loaded;
@@ -116,17 +125,11 @@ int execute_solve(const SolveOptions& options) {
       } catch (const Interrupted&) {
       }
     }
-    const double elapsed_s = status.elapsed_s();
     status.clear();
     report::SolutionWithInputs result{topology, request, exact, refined ? &*refined : nullptr,
                                       options.force_exponential};
     if (interrupted_exit_code() != 0) result.stopped_by = stop_reason();
-    const std::string out =
-        options.output.json ? format_solution_json(result)
-        : options.output.csv || options.output.dataframe_csv
-            ? format_solution_csv(result, options.output.dataframe_csv)
-            : format_solution_text(result, report::AnsiStyle(options.output), elapsed_s);
-    print_result(out, input, options.output);
+    print_solution(result, input, options.output);
     if (interrupted_exit_code() != 0) return interrupted_exit_code();
     return options.fail_on_missed_objective ? check_verdicts(result.assessment()) : kSuccess;
   } catch (const NotMarkovian& error) {
@@ -180,6 +183,8 @@ void add_solve_command(Command& program) {
                    "Exit with 1 unless the steady state shows that every objective is met");
   add_output_options(command, options->output);
   add_dataframe_csv_flag(command, options->output);
+  add_markdown_flag(command, options->output);
+  add_language_option(command, options->output);
   add_time_limit_option(command);
   command.set_action([options] { return execute_solve(*options); });
 }

@@ -1,15 +1,13 @@
 // `nines spof`: finds the single points of failure, cut sets and importance measures of a topology.
 #include <fmt/format.h>
 
-#include "engine/base/interrupted.hpp"
 #include "studies/interfaces/cli/input.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/interfaces/cli/progress.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/spof_json.hpp"
-#include "studies/report/run/spof_output.hpp"
-#include "studies/simulation/estimate/single_failures.hpp"
+#include "studies/report/run/spof_page.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/structure/graphviz.hpp"
 #include "topologies/structure/structural_analysis.hpp"
@@ -30,47 +28,6 @@ struct SpofOptions {
   report::OutputOptions output;
 };
 
-/// Simulates each single failure. Returns results by service name; an empty map if interrupted.
-std::map<std::string, SingleFailureEffects> simulate_single_failures_by_service(
-    const LazilyCompiledTopology& topology, StatusLine& status) {
-  std::map<std::string, SingleFailureEffects> by_name;
-  status.show("simulating each single failure", {});
-  try {
-    std::vector<SingleFailureEffects> by_service =
-        simulate_single_failures(topology, &interrupt_flag());
-    for (std::size_t s = 0; s < by_service.size(); ++s)
-      by_name[topology.services[s].name] = std::move(by_service[s]);
-  } catch (const Interrupted&) {  // the caller then lists all services as skipped
-  }
-  return by_name;
-}
-
-/// Finds the single points of failure and the outages that only ideal defaults prevent.
-void add_effects_of_typical_values(report::SpofResult& result, StatusLine& status) {
-  result.assumptions = find_assumptions(result.topology);
-  std::vector<Assumption> relevant = result.assumptions;
-  // A component without failure modes is already failed on trial.
-  std::erase_if(relevant, [](const auto& a) {
-    return a.idealisation->harm == HiddenHarm::failures || !a.idealisation->can_hide_downtime;
-  });
-  if (!any_has_typical_values(relevant) || interrupt_flag()) return;
-  const LazilyCompiledTopology typical(with_typical_values(result.topology, relevant),
-                                       ComputeHash::no);
-  result.added_by_typical_values = simulate_single_failures_by_service(typical, status);
-  for (auto& [service, added] : result.added_by_typical_values) {
-    const SingleFailureEffects& known = result.single_failure_results.at(service);
-    std::erase_if(added.spofs, [&](const SimulatedSpof& spof) {
-      return std::ranges::count(known.spofs, spof.name, &SimulatedSpof::name) > 0;
-    });
-    std::erase_if(added.self_recovering_outages, [&](const SelfRecoveringOutage& pause) {
-      return std::ranges::any_of(known.self_recovering_outages, [&](const auto& other) {
-        return other.component_name == pause.component_name &&
-               pause.duration_s < 1.1 * other.duration_s;
-      });
-    });
-  }
-}
-
 int execute_spof(const SpofOptions& options) {
   const LoadedInput input = load_input_printing_errors(options.input);
   const LazilyCompiledTopologyPtr& topology = input.loaded.topology;
@@ -85,25 +42,14 @@ int execute_spof(const SpofOptions& options) {
   StatusLine status(options.output);
   analysis_options.progress = status.progress_callback();
   analysis_options.interrupted = &interrupt_flag();
-  analysis_options.wiring = std::make_shared<const TopologyStructureIndex>(*topology);
-  report::SpofResult result{*topology, options.max_cut_order, options.evaluation_time,
-                            simulate_single_failures_by_service(*topology, status)};
-  add_effects_of_typical_values(result, status);
-  std::vector<std::string> names;
-  for (std::size_t s = 0; s < topology->services.size(); ++s) {
-    names.push_back(topology->services[s].name);
-    if (!options.service_filter.empty() && names.back() != options.service_filter) continue;
-    if (interrupt_flag().load()) {
-      result.skipped_services.push_back(names.back());
-      continue;
-    }
-    result.services.push_back(analyse_structure_with_spofs(
-        *topology, s, analysis_options, result.single_failure_results.at(names.back())));
-    disable_forced_exit();  // from here on, an interruption must let the results be printed
-  }
+  // Once a service is done, an interruption must let the results be printed.
+  report::SpofResult result = report::analyse_spofs(*topology, analysis_options,
+                                                    options.service_filter, disable_forced_exit);
   status.clear();
   if (result.was_interrupted()) result.stopped_by = stop_reason();
   if (result.services.empty() && result.skipped_services.empty()) {
+    std::vector<std::string> names;
+    for (const TopologyService& service : topology->services) names.push_back(service.name);
     throw report::UsageError(
         fmt::format("--service: there is no service named '{}'\nhint: {}", options.service_filter,
                     suggestion_for(options.service_filter, names).text.english()));
@@ -128,11 +74,11 @@ int execute_spof(const SpofOptions& options) {
   if (options.print_dot) {
     print_import_summary_to_stderr(input);
     report::print_stdout(format_dot(*topology, spof_components));
+  } else if (report::wants_text_output(options.output)) {
+    print_page(spof_page(result, options.output.language), input, options.output);
   } else {
-    print_result(options.output.json  ? format_spof_json(result)
-                 : options.output.csv ? format_spof_csv(result)
-                                      : format_spof_text(result, report::AnsiStyle(options.output)),
-                 input, options.output);
+    print_result(options.output.json ? format_spof_json(result) : format_spof_csv(result), input,
+                 options.output);
   }
   if (result.was_interrupted()) return interrupted_exit_code();
   return options.fail_on_spof && has_spof ? kCheckFailed : kSuccess;
@@ -156,18 +102,22 @@ void add_spof_command(Command& program) {
       .in_range(std::size_t{1}, std::size_t{64});
   command.add_flag("--paths", options->list_path_sets, "Also list minimal path sets");
   command.add_option("--at", options->evaluation_time,
-                     "Compute probabilities at this time after the start. Default: steady state");
+                     "Compute probabilities at this time after the start. Default: steady state, "
+                     "or the end of a mission without repairs");
   command.add_flag(
       "--check", options->fail_on_spof,
       "Exit with 1 if there is a single point of failure, or a possible one that was not analysed");
   add_strict_flag(command, options->is_strict,
                   "only an ideal default prevents a single point of failure");
   add_output_options(command, options->output, "the component importance measures");
+  add_markdown_flag(command, options->output);
+  add_language_option(command, options->output);
   command
       .add_flag("--dot", options->print_dot,
                 "Print a Graphviz diagram with the single points of failure marked")
       .excludes("--json")
-      .excludes("--csv");
+      .excludes("--csv")
+      .excludes("--markdown");
   command.add_option("--svg", options->svg_path, "Write that diagram to this SVG file");
   add_force_flag(command, options->output);
   add_time_limit_option(command);

@@ -18,7 +18,6 @@
 #include "studies/report/json/spof_json.hpp"
 #include "studies/report/json/study_json.hpp"
 #include "studies/report/json/trace_json.hpp"
-#include "studies/report/review/review_output.hpp"
 #include "studies/report/run/report.hpp"
 #include "studies/report/study/study_output.hpp"
 #include "studies/sweeps/definition/study.hpp"

@@ -170,7 +170,7 @@ std::string format_spof_json(const SpofResult& result) {
 std::string spof_output_schema() {
   const LazilyCompiledTopology topology({}, ComputeHash::no);
   return json_schema_text("result of nines spof", [&](JsonFields json) {
-    add_spof_result(json, {topology, 0, "", {{"", {}}}});  // the example of a service has no name
+    add_spof_result(json, {topology, 0, {}, {{"", {}}}});  // the example of a service has no name
     add_import(json.when(false), {});
   });
 }

@@ -5,8 +5,6 @@
 #include <map>
 #include <regex>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/language/regex.hpp"
@@ -28,7 +26,7 @@ double count_combinations(const CountByPattern& chosen, const CountByPattern& al
 
 }  // namespace
 
-std::vector<CutSetRow> cut_set_rows(const std::vector<ElementSet>& sets,
+std::vector<CutSetRow> cut_set_rows(const Localiser& i18n, const std::vector<ElementSet>& sets,
                                     const std::vector<std::string>& names, std::size_t max_rows) {
   static const std::regex kNumber = make_regex("[0-9]+");
   std::vector<std::string> patterns;
@@ -52,10 +50,10 @@ std::vector<CutSetRow> cut_set_rows(const std::vector<ElementSet>& sets,
     std::vector<std::string> terms;
     for (const std::uint32_t element : sets[i]) {
       const std::string& pattern = patterns[element];
-      add_unique(terms, is_rule && kind.at(pattern) < all.at(pattern)
-                            ? fmt::format("any {} of the {} {}", kind.at(pattern), all.at(pattern),
-                                          pattern)
-                            : names[element]);
+      add_unique(terms,
+                 is_rule && kind.at(pattern) < all.at(pattern)
+                     ? i18n("any {} of the {} {}", kind.at(pattern), all.at(pattern), pattern)
+                     : names[element]);
     }
     rows.push_back({join(terms, " + "), is_rule ? alike : std::vector{i}});
   }

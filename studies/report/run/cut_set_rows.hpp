@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/solve/minimal_sets.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::report {
 
@@ -16,7 +17,7 @@ struct CutSetRow {
 
 /// Returns a row for each set, in order. If these are more than `max_rows`, sets that differ only
 /// by the numbers in their `names` share a row, provided that every such combination is in `sets`.
-std::vector<CutSetRow> cut_set_rows(const std::vector<ElementSet>& sets,
+std::vector<CutSetRow> cut_set_rows(const Localiser& i18n, const std::vector<ElementSet>& sets,
                                     const std::vector<std::string>& names, std::size_t max_rows);
 
 }  // namespace nines::report

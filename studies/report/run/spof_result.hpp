@@ -1,7 +1,9 @@
 // The result of `nines spof`, for every output.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,7 +18,7 @@ namespace nines::report {
 struct SpofResult {
   const LazilyCompiledTopology& topology;
   std::size_t max_cut_order = 0;
-  std::string evaluation_time;  ///< `--at` as the user wrote it; empty: the steady state
+  std::optional<double> evaluation_time_s;  ///< nullopt: the steady state
   std::map<std::string, SingleFailureEffects> single_failure_results;  ///< by service name
   std::vector<StructuralAnalysis> services = {};
   std::vector<std::string> skipped_services = {};  ///< not analysed because of an interruption
@@ -30,6 +32,13 @@ struct SpofResult {
     return !skipped_services.empty() || (!services.empty() && services.back().was_interrupted);
   }
 };
+
+/// Analyses the service named `only_service` or, if that is empty, all. Unless `options` have an
+/// evaluation time, a mission without repairs is evaluated at its end, since its steady state is a
+/// total failure. Calls `on_service_done` after each service.
+SpofResult analyse_spofs(const LazilyCompiledTopology& topology, StructuralAnalysisOptions options,
+                         const std::string& only_service = {},
+                         const std::function<void()>& on_service_done = {});
 
 inline const std::string& element_name(const StructuralAnalysis& s, std::uint32_t element) {
   return s.basic_events[element].name;

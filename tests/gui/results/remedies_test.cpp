@@ -151,18 +151,19 @@ faults: [{at: 100d, component: n, for: 10min}]
 TEST_F(FindingRemedies, TheExactSolverOffersExponentialTimesOnlyIfTheyHelp) {
   simulate_text(one_server_yaml("server"), 8);
   page().solve_markov_chain();
-  EXPECT_TRUE(wait_for([&] { return button("solve-exponential") != nullptr; }));
-  click("solve-exponential");
-  const auto* const table = page().findChild<QTableWidget*>("exact");
-  ASSERT_TRUE(wait_for([&] { return table->rowCount() > 0; }));
-  EXPECT_NEAR(table->item(0, 2)->text().toDouble(), 5.0 / (30 * 1440) + 8.0 / 8760, 3e-6);
-  EXPECT_TRUE(page().markov_solver_note().startsWith("Approximation"));
+  EXPECT_TRUE(wait_for([&] { return button("action-2") != nullptr; }));
+  EXPECT_EQ(button("action-1")->text(), "Solve with exponential times");
+  click("action-1");
+  ASSERT_TRUE(wait_for([&] { return page().markov_solver_note().contains("\nApproximation"); }));
+  const QStringList texts = page().markov_solver_note().split('\n');
+  EXPECT_NEAR(texts.value(texts.indexOf("Unavailability") + 1).toDouble(),
+              5.0 / (30 * 1440) + 8.0 / 8760, 3e-6);
 
   simulate_text(one_server_yaml("server") + "faults: [{at: 3d, component: server, for: 1h}]\n", 8);
   page().solve_markov_chain();
   EXPECT_TRUE(wait_for([&] { return page().markov_solver_note().contains("no steady state"); }));
-  EXPECT_EQ(button("solve-exponential"), nullptr);
-  click("simulate-instead");
+  EXPECT_EQ(button("action-2"), nullptr);
+  click("action-1");
   EXPECT_TRUE(page().findChild<QWidget*>("summary")->isVisible());
 }
 

@@ -213,10 +213,10 @@ services: {app: {from: users, through: [g]}}
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   w.results_page().solve_markov_chain();
-  QTableWidget* exact = w.results_page().findChild<QTableWidget*>("exact");
-  ASSERT_TRUE(wait_for([&] { return exact->rowCount() > 0; }));
+  ASSERT_TRUE(wait_for([&] { return !w.results_page().markov_solver_note().endsWith("…"); }));
   // Unavailability = MTTR / (MTTF + MTTR).
-  EXPECT_NEAR(exact->item(0, 2)->text().toDouble(), 6.0 / (30 * 24 + 6), 1e-9);
+  EXPECT_TRUE(w.results_page().markov_solver_note().contains(
+      "Unavailability\n" + QString::number(6.0 / (30 * 24 + 6), 'g', 10)));
 }
 
 TEST_F(InteractivePlayback, SteppingBackThroughAFailoverRestoresEachState) {

@@ -241,7 +241,7 @@ TEST_F(ConfigurationReview, ShowsTheChangesAndCopiesThem) {
               page_says("95 % CI"))
       << to_utf8(page_text());
   EXPECT_FALSE(page_text().contains(home_folder_));
-  click_and_wait("copy-change-1");
+  click_and_wait("action-1");
   auto* const menu = page().findChild<QMenu*>();
   ASSERT_NE(menu, nullptr);
   menu->actions().front()->trigger();

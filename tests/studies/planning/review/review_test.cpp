@@ -16,8 +16,8 @@
 #include "engine/base/lists.hpp"
 #include "studies/planning/review/review.hpp"
 #include "studies/report/json/review_json.hpp"
-#include "studies/report/review/review_output.hpp"
-#include "studies/report/review/review_text.hpp"
+#include "studies/report/review/review_page.hpp"
+#include "tests/support/page_media.hpp"
 
 namespace nines::review_test {
 namespace {
@@ -103,7 +103,16 @@ void expect_minutes(const Estimate& estimate_s, double exact_min) {
 
 std::string plain_text(const Review& review, const ImportResult& imported,
                        Language language = Language::english) {
-  return report::review_terminal_text(review, imported, language, report::AnsiStyle(false));
+  const report::Page page = report::review_page(review, imported, language);
+  if (!review.entries.empty()) test::expect_same_figures_in_each_medium(page);
+  return page_text(page, report::AnsiStyle(false));
+}
+
+/// Returns the first labelled line of the first section: the place of an advice, or another change.
+std::string first_line(const Review& review, const ImportResult& imported) {
+  const report::Page page = report::review_page(review, imported, Language::english);
+  const report::Block& block = std::get<report::Section>(page.blocks.at(1)).blocks.at(0);
+  return std::get<report::LabelledLines>(block).at(0).text.words;
 }
 
 void expect_phrases(const std::string& text, const std::vector<std::string>& phrases) {
@@ -155,8 +164,8 @@ TEST(Review, RanksChangesByWhatEachSavesAlone) {
   }
   expect_phrases(plain_text(review, imported),
                  {"shop is down for 22", "a year; with these two changes, 3",
-                  " min  shop.conf:7  cache is weak\n", "write     `fast-cache`\n",
-                  "rests on  a guess: one crash\n",
+                  " min a year: cache is weak (95 % CI ", "where         shop.conf:7\n",
+                  "write         `fast-cache`\n", "rests on      a guess: one crash\n",
                   "second-mail (mail): 2 min; third-web (web): ", "slow-db (db): 30 min more"});
   Review translatable = review;
   for (auto& reviewed : translatable.changes) reviewed.change.finding = "the client";
@@ -191,7 +200,7 @@ TEST(Review, MeasuresAChangeOnTopOfTheOneThatItFollows) {
   expect_minutes(change_named(review, "fast").saved_s[0], 30);
   expect_minutes(change_named(review, "faster").saved_s[0], 60);
   EXPECT_EQ(change_named(review, "faster").verdict, ChangeVerdict::advised);
-  expect_phrases(plain_text(review, imported), {"on top of  fast\n", "two changes, 10 min"});
+  expect_phrases(plain_text(review, imported), {"on top of     fast\n", "two changes, 10 min"});
 }
 
 TEST(Review, AdvisesAUselessPrerequisiteOnlyAsPartOfTheChangeThatNeedsIt) {
@@ -202,7 +211,7 @@ TEST(Review, AdvisesAUselessPrerequisiteOnlyAsPartOfTheChangeThatNeedsIt) {
   EXPECT_NE(change_named(review, "slow").verdict, ChangeVerdict::advised);
   EXPECT_TRUE(change_named(review, "second").includes_prerequisites);
   expect_minutes(change_named(review, "second").saved_s[0], 100);
-  expect_phrases(plain_text(review, imported), {"first write  `slow`", "change, under 1 min"});
+  expect_phrases(plain_text(review, imported), {"first write   `slow`", "change, under 1 min"});
 }
 
 TEST(Review, AdvisesAtMostFiveChanges) {
@@ -295,7 +304,8 @@ TEST(Review, AppliesSetToEveryVariantAndDoesNotStateTheReplacedGuess) {
   const Review review = review_configuration(
       imported, {.what_if = {.assignments = {"web-*.failures.crash.mttf=73d"}, .removals = {}}});
   expect_minutes(review.changes[0].saved_s[0], 30);
-  expect_phrases(plain_text(review, imported), {"rests on  inputs that `--set` may have changed"});
+  expect_phrases(plain_text(review, imported),
+                 {"rests on      inputs that `--set` may have changed"});
   EXPECT_EQ(report::review_json(review, imported, "").find("rests_on"), std::string::npos);
 }
 
@@ -344,11 +354,19 @@ TEST(Review, NamesTheHelmTemplateOfARenderedDocument) {
   const Review review = review_configuration(imported);
   const auto place_in = [&](const std::string& text) {
     imported.sources = {SourceText("shop.conf", text + "\n\n\n\n\n\n")};
-    return report::word_review(review, imported, Language::english).advice.at(0).where;
+    return first_line(review, imported);
   };
   EXPECT_EQ(place_in("---\n# Source: shop/templates/web.yaml"), "shop/templates/web.yaml");
   EXPECT_EQ(place_in("# Source: shop/templates/web.yaml\n---"), "shop.conf:7");
   EXPECT_EQ(place_in("# Source: https://me:secret@example.org/templates/web"), "shop.conf:7");
+}
+
+TEST(Review, NamesAFileOnceForItsLines) {
+  ImportResult imported =
+      import_of({{"web", 10, 10}}, {{.id = "two", .tier = "web", .servers = 2}});
+  imported.candidate_changes[0].locations = {
+      {.path = "a.conf", .line = 7}, {.path = "a.conf", .line = 9}, {.path = "b.conf", .line = 9}};
+  EXPECT_EQ(first_line(review_configuration(imported), imported), "a.conf:7, :9 and b.conf:9");
 }
 
 TEST(Review, NamesTheObjectsOfAChangeThatAnotherChangeAlsoWrites) {
@@ -357,7 +375,7 @@ TEST(Review, NamesTheObjectsOfAChangeThatAnotherChangeAlsoWrites) {
   Review review{.entries = {{"shop"}}};
   const auto note_after_adding = [&](const CandidateChange& change) {
     review.changes.push_back({change, ChangeVerdict::little_gain, {Estimate{0.0, 0.0, 0.0}}});
-    return report::word_review(review, {}, Language::english).notes.at(0).text;
+    return first_line(review, {});
   };
   EXPECT_EQ(note_after_adding(budget), "a budget: none measurable");
   expect_phrases(note_after_adding(replica), {"a budget (a and 2 "});
@@ -368,9 +386,9 @@ TEST(Review, MarkdownKeepsTextFromTheInputAsText) {
       import_of({{"web", 10, 10}}, {{.id = "two", .tier = "web", .servers = 2}});
   imported.candidate_changes[0].finding = "<img> [link](x)\n# heading";
   imported.candidate_changes[0].locations[0].path = "a`b.conf";
-  const std::string markdown =
-      report::review_markdown(review_configuration(imported), imported, Language::english);
-  expect_phrases(markdown, {"\n1. **", "- where: `` a`b.conf:7 ``\n", "- write: `two`\n"});
+  const std::string markdown = page_markdown(
+      report::review_page(review_configuration(imported), imported, Language::english));
+  expect_phrases(markdown, {"\n#### Save ", "- **where**: a\\`b.conf:7\n", "- **write**: `two`\n"});
   for (const char* markup : {" <img>", " [link](", "\n# heading"})
     EXPECT_EQ(markdown.find(markup), std::string::npos) << markdown;
 }

@@ -10,7 +10,8 @@ using Texts = std::vector<std::string>;
 
 Texts texts_of(const std::vector<ElementSet>& sets, std::size_t max_rows) {
   Texts texts;
-  for (const CutSetRow& row : cut_set_rows(sets, {"host-1", "host-2", "host-3", "lb"}, max_rows))
+  for (const CutSetRow& row : cut_set_rows(Localiser(Language::english), sets,
+                                           {"host-1", "host-2", "host-3", "lb"}, max_rows))
     texts.push_back(row.text);
   return texts;
 }

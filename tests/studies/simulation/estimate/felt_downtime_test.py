@@ -251,10 +251,10 @@ class LastingOverload(Case):
 
     def test_spofs_are_sought_at_every_lasting_load_and_size(self):
         def is_spof(count, services, scaling=""):
-            return "web-1  if it fails" in self.nines("spof", [f"""
+            return "if it fails web-1 " in " ".join(self.nines("spof", [f"""
 components: {{'web-[1..{count}]': {{capacity: 100/s, mttf: 100d, mttr: 4h}}}}
 groups: {{web: {{policy: active_active, members: web-*, {scaling}}}}}
-services: {{{services}}}"""])
+services: {{{services}}}"""]).split())
 
         def site(per_s, keys="", name="site"):
             return f"{name}: {{through: web, workload: {{reads: {per_s}/s}}, {keys}}}, "

@@ -85,7 +85,7 @@ class Monitors(Case):
     def test_one_of_two_rooms_holds_their_majority(self):
         text = two_rooms("monitors: 3")
         self.assertRegex(self.nines("spof", text),
-                         r"1 single point of failure\n +room-1 .*monitors of 'store'")
+                         r"1 single point of failure\n\n.*\nroom-1 .*monitors of 'store'")
         self.assert_covers(self.result(text, 10000)["services"]["objects"]["unavailability"],
                            4 / (10 * 8760) + 3 * HOST_DOWN ** 2)
 
@@ -278,7 +278,7 @@ groups: {store: {policy: primary_replica, members: db-*, shards: 12, replicas: 3
                  detection: {delay: {down: 10s}}, replication: {lag: 1s}}}
 services: {objects: {through: store}}
 """
-        self.assertEqual(self.nines("spof", text).count("detection takes time  and 11 like it"), 1)
+        self.assertEqual(self.nines("spof", text).count("detection takes time (and 11 like it)"), 1)
 
     def test_a_ring_loses_keys_with_any_three_nodes(self):
         service = self.service(30, self.RING.format(30))

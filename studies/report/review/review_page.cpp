@@ -1,4 +1,4 @@
-#include "studies/report/review/review_text.hpp"
+#include "studies/report/review/review_page.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,12 +6,14 @@
 #include <cmath>
 #include <sstream>
 #include <string_view>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/review/import_summary.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
 
@@ -21,6 +23,7 @@ namespace {
 constexpr std::size_t kMaxEntriesInSentence = 3;
 constexpr std::size_t kMaxChangesInNote = 6;
 constexpr std::size_t kMaxObjectsOfAdvice = 12;
+constexpr std::size_t kMaxPlacesOfAdvice = 12;
 constexpr std::size_t kMaxLengthOfObjectsInTitle = 64;
 
 /// Returns the template that rendered this place, or "". `helm template` names it in the first line
@@ -49,48 +52,20 @@ class ReviewWriter {
   ReviewWriter(const Review& review, const ImportResult& imported, Language language)
       : review_(review), imported_(imported), i18n_(language) {}
 
-  ReviewText write() const {
-    ReviewText text{.headline = headline(),
-                    .saves_heading = i18n_("saves"),
-                    .where_heading = i18n_("where"),
-                    .interval_label = interval_label()};
-    if (review_.entries.empty()) return text;
-    for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
-      text.advice.push_back(advice(*change));
-    add_missed_incidents(text.notes);
-    if (const std::optional<RateReversal>& reversal = review_.rate_reversal) {
-      text.notes.push_back(
-          {i18n_("Order"), i18n_("The first advice rests on a guess. If {} is {} instead of {}, "
-                                 "this probably saves more: {}",
-                                 reversal->input_name, reversal->value_text, reversal->nominal_text,
-                                 i18n_(reversal->better_change.title))});
-    }
-    if (review_.lost_writes) {
-      text.notes.push_back(
-          {i18n_("Lost writes"), i18n_("{} a year", writes(*review_.lost_writes)) +
-                                     writes_interval(" ({}: {} to {})", *review_.lost_writes)});
-    }
-    for (const ReviewedDataChange& change : review_.data_changes) {
-      text.notes.push_back({i18n_("Data"), data_advice(change)});
-      if (imported_.topology_folder)
-        text.notes.push_back({i18n_("write"), i18n_(change.change.edit)});
-    }
-    add_notes_on_other_changes(text.notes);
-    for (const Message& risk : imported_.remaining_risks)
-      text.notes.push_back({i18n_("Remains"), i18n_(risk)});
-    if (!review_.options.what_if.assignments.empty() && !review_.changes.empty()) {
-      text.notes.push_back(
-          {i18n_("Caution"),
-           i18n_("`--set` overrides a change that alters the same value, which then saves less")});
-    }
-    add_caveats(text.notes);
+  void write(Page& page) const {
+    page.add(Text(headline(), Tone::strong));
+    if (review_.entries.empty()) return;
     if (!review_.is_complete) {
-      text.notes.push_back(
-          {i18n_("Stopped"),
-           i18n_("The figures are rough, and two changes may have the same effect")});
+      page.add(Text(i18n_("Stopped early: the figures are rough, and two changes may have the same "
+                          "effect"),
+                    Tone::warning));
     }
-    text.notes.push_back({i18n_("Figures"), explanation()});
-    return text;
+    for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
+      page.add(advice(*change));
+    page.add(Section{.title = i18n_("The bad day")}.add(missed_incidents()));
+    page.add(Section{.title = i18n_("Data safety")}.add(data_lines()));
+    page.add(Section{.title = i18n_("Other changes that were tried")}.add(other_changes()));
+    page.add(Section{.title = i18n_("Method and limits")}.add(limits()));
   }
 
  private:
@@ -167,13 +142,17 @@ class ReviewWriter {
     return helm_template.empty() ? format_location(location) : helm_template;
   }
 
+  /// Returns "shop.yaml:22, :29 and db.yaml:4".
   std::string where(const std::vector<ConfigLocation>& locations) const {
-    if (locations.empty()) return {};
-    std::string first = place(locations.front());
-    if (locations.size() == 1) return first;
-    if (const std::string last = place(locations.back()); locations.size() == 2)
-      return last == first ? first : i18n_.join_names({first, last});
-    return i18n_.in_context("places")("{} and {} more", first, locations.size() - 1);
+    std::vector<std::string> places;
+    for (const ConfigLocation& location : locations) add_unique(places, place(location));
+    std::string previous_file;
+    for (std::string& text : places) {
+      const std::string file = text.substr(0, text.find_last_not_of("0123456789") + 1);
+      if (std::exchange(previous_file, file) == file && file.ends_with(':'))
+        text.erase(0, file.size() - 1);
+    }
+    return i18n_.join_names(places, kMaxPlacesOfAdvice);
   }
 
   static std::vector<std::string> object_names(const CandidateChange& change) {
@@ -184,16 +163,22 @@ class ReviewWriter {
     return names;
   }
 
-  ReviewAdvice advice(const ReviewedChange& reviewed) const {
+  /// Options of the command line become a command, which is never wrapped.
+  LabelledLine edit_line(const CandidateChange& change) const {
+    const std::string edit = i18n_(change.edit);
+    if (edit.starts_with("--")) return {i18n_("try with"), {}, {{.command = edit}}};
+    return {i18n_("write"), edit};
+  }
+
+  Section advice(const ReviewedChange& reviewed) const {
     const CandidateChange& change = reviewed.change;
     const Estimate& saved_s = reviewed.saved_s[reviewed.main_entry];
-    ReviewAdvice advice{.saves = minutes(saved_s.value),
-                        .interval = interval(saved_s),
-                        .where = where(change.locations),
-                        .finding = i18n_(change.finding),
-                        .locations = change.locations};
+    Section section{
+        .title = i18n_("Save {} a year: {}", minutes(saved_s.value), i18n_(change.finding)),
+        .note = interval_label() + " " + interval(saved_s)};
+    LabelledLines lines{{i18n_("where"), where(change.locations)}};
     const auto add = [&](std::string label, std::string text) {
-      if (!text.empty()) advice.details.push_back({std::move(label), std::move(text)});
+      lines.push_back({std::move(label), std::move(text)});
     };
     if (review_.entries.size() > 1) add(i18n_("for"), beneficiaries(reviewed));
     for (const CandidateChange& earlier : reviewed.prerequisites) {
@@ -211,12 +196,17 @@ class ReviewWriter {
       add(i18n_.in_context("review")("loses"),
           i18n_("{} writes a year", writes(*reviewed.lost_writes)));
     }
-    add(i18n_("write"), i18n_(change.edit));
+    const std::size_t edit_index = lines.size();
+    lines.push_back(edit_line(change));
     if (const std::vector<std::string> names = object_names(change); names.size() > 1)
       add(i18n_("in"), i18n_.join_names(names, kMaxObjectsOfAdvice));
     add(i18n_("rests on"), basis(change));
     add(i18n_("not counted"), i18n_(change.not_counted));
-    return advice;
+    if (const std::string& edit = lines[edit_index].text.words; !edit.empty()) {
+      lines[edit_index].actions.push_back(
+          {.button = i18n_("Copy"), .request = CopyAdvice{edit, Section(section).add(lines)}});
+    }
+    return section.add(lines);
   }
 
   static std::string writes(const Estimate& lost) {
@@ -234,12 +224,13 @@ class ReviewWriter {
     return i18n_(pattern, interval_label(), limit(e.low), limit(e.high));
   }
 
-  void add_missed_incidents(std::vector<ReviewLine>& notes) const {
+  LabelledLines missed_incidents() const {
     constexpr std::size_t kMaxIncidents = 4;
     constexpr std::size_t kMaxFixes = 2;
+    LabelledLines notes;
     std::vector<std::string> written;
     for (const auto& [verdict, fixes] : first_n(review_.missed_incidents, kMaxIncidents)) {
-      notes.push_back({i18n_("Bad day"),
+      notes.push_back({i18n_("incident"),
                        verdict.objective.kind == ObjectiveKind::durability
                            ? i18n_("{} loses data for good", incident_label(i18n_, *verdict.worst))
                            : objective_label(i18n_, verdict.objective) + " " +
@@ -249,15 +240,44 @@ class ReviewWriter {
       for (const auto& [change, fixed_count] : first_n(fixes, kMaxFixes)) {
         notes.push_back(
             {i18n_("fix"), i18n_(change.title) + i18n_(". Price: {}", i18n_(change.price))});
-        if (!contains(written, change.id)) notes.push_back({i18n_("write"), i18n_(change.edit)});
+        if (!contains(written, change.id)) notes.push_back(edit_line(change));
         written.push_back(change.id);
       }
     }
     if (const std::size_t count = review_.missed_incidents.size(); count > kMaxIncidents)
-      notes.push_back({i18n_("Bad day"), i18n_("and {} more", count - kMaxIncidents)});
+      notes.push_back({i18n_("incident"), i18n_("and {} more", count - kMaxIncidents)});
+    return notes;
   }
 
-  void add_caveats(std::vector<ReviewLine>& notes) const {
+  LabelledLines data_lines() const {
+    LabelledLines lines;
+    if (const std::optional<Estimate>& lost = review_.lost_writes) {
+      lines.push_back({i18n_("Lost writes"), i18n_("{} a year", writes(*lost)) +
+                                                 writes_interval(" ({}: {} to {})", *lost)});
+    }
+    for (const ReviewedDataChange& change : review_.data_changes) {
+      lines.push_back({i18n_("Data"), data_advice(change)});
+      if (imported_.topology_folder) lines.push_back(edit_line(change.change));
+    }
+    return lines;
+  }
+
+  LabelledLines limits() const {
+    LabelledLines notes;
+    if (const std::optional<RateReversal>& reversal = review_.rate_reversal) {
+      notes.push_back(
+          {i18n_("Order"), i18n_("The first advice rests on a guess. If {} is {} instead of {}, "
+                                 "this probably saves more: {}",
+                                 reversal->input_name, reversal->value_text, reversal->nominal_text,
+                                 i18n_(reversal->better_change.title))});
+    }
+    for (const Message& risk : imported_.remaining_risks)
+      notes.push_back({i18n_("Remains"), i18n_(risk)});
+    if (!review_.options.what_if.assignments.empty() && !review_.changes.empty()) {
+      notes.push_back(
+          {i18n_("Caution"),
+           i18n_("`--set` overrides a change that alters the same value, which then saves less")});
+    }
     if (may_lack_rare_causes(review_.original) ||
         std::ranges::any_of(changes_with(ChangeVerdict::advised),
                             &ReviewedChange::may_lack_rare_causes) ||
@@ -267,6 +287,8 @@ class ReviewWriter {
     }
     const std::string assumed = assumed_text(i18n_, review_.original);
     if (imported_.topology_folder && !assumed.empty()) notes.push_back({i18n_("Assumed"), assumed});
+    notes.push_back({i18n_("Figures"), explanation()});
+    return notes;
   }
 
   std::string data_advice(const ReviewedDataChange& reviewed) const {
@@ -357,7 +379,8 @@ class ReviewWriter {
     return i18n_("{} for {}", amount, review_.entries[change.main_entry].name);
   }
 
-  void add_notes_on_other_changes(std::vector<ReviewLine>& notes) const {
+  LabelledLines other_changes() const {
+    LabelledLines notes;
     const auto add = [&](ChangeVerdict verdict, std::string label, const std::string& comment) {
       const std::vector<const ReviewedChange*> changes = changes_with(verdict);
       if (changes.empty()) return;
@@ -375,6 +398,7 @@ class ReviewWriter {
     add(ChangeVerdict::unclear, i18n_("Unclear"), i18n_("The runs cannot tell this from no gain"));
     add(ChangeVerdict::worse, i18n_("Worse"), "");
     add(ChangeVerdict::not_measured, i18n_("Not measured"), "");
+    return notes;
   }
 
   std::string explanation() const {
@@ -412,8 +436,11 @@ std::string format_location(const ConfigLocation& location) {
   return location.line == 0 ? path : fmt::format("{}:{}", path, location.line);
 }
 
-ReviewText word_review(const Review& review, const ImportResult& imported, Language language) {
-  return ReviewWriter(review, imported, language).write();
+Page review_page(const Review& review, const ImportResult& imported, Language language) {
+  Page page(language, "nines review");
+  ReviewWriter(review, imported, language).write(page);
+  if (!imported.topology_folder) page.add(import_section(imported.summary, language));
+  return page;
 }
 
 }  // namespace nines::report
