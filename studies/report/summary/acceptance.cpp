@@ -167,7 +167,7 @@ class Acceptance {
 SummaryLines acceptance_lines(const Localiser& i18n, const Assessment& assessment) {
   const std::string text = Acceptance(assessment).text(i18n);
   if (text.empty()) return {};
-  return {{i18n("To accept"), i18n("write {}", text)}};
+  return {{i18n("To accept"), i18n("the design as it is, with its risks, write {}", text)}};
 }
 
 }  // namespace nines::report

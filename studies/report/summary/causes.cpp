@@ -375,7 +375,7 @@ std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,
     causes.push_back(cause);
     unexplained -= cause.share.value;
   }
-  if (!causes.empty() && unexplained >= 2 * kMinShare)
+  if (!causes.empty() && unexplained >= kMinNotableShare)
     causes.push_back({context.i18n("other causes"), {unexplained, unexplained, unexplained}});
   if (is_availability_above_nine_nines(service) || leads_with_reliability(service)) return causes;
   add_downtimes(context.i18n, service, causes);

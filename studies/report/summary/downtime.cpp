@@ -95,11 +95,12 @@ std::string outage_count_text(const SummaryContext& context, const ServiceEstima
   const Localiser& i18n = context.i18n;
   const double count = s.outages_per_year.value;
   if (has_notable_partial_outages(s)) {
-    return i18n("; {} of it while only some requests fail",
-                i18n.rounded_percent(partial_share_of(s)));
+    return i18n("; {} of it from partial outages", i18n.rounded_percent(partial_share_of(s)));
   }
   if (!(count > 0)) return {};
   const std::string amount = format_two_significant_digits(count >= 0.95 ? count : 1.0 / count);
+  if (s.is_of_average_guest)
+    return i18n("; each is hit {}", frequency_text(i18n, context.estimates.rate_basis, count));
   const std::string text =
       count >= 0.95 ? i18n(", in {} outage{}", amount, amount == "1" ? "" : "s")
       : context.estimates.rate_basis.is_per_run ? i18n("; one outage in {} runs", amount)
@@ -144,8 +145,8 @@ std::string requests_summary(const SummaryContext& context, const ServiceEstimat
 std::string bad_year_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const double p95_s = s.downtime_quantiles_s.p95.value;
   constexpr double kNotableRatio = 1.2;
-  if (!(p95_s > kNotableRatio * s.downtime_per_year_s.value) || is_availability_above_nine_nines(s))
-    return {};
+  constexpr double kNotableDowntime_s = 600.0;
+  if (p95_s <= std::max(kNotableDowntime_s, kNotableRatio * s.downtime_per_year_s.value)) return {};
   const std::string downtime = context.i18n.rough_duration(p95_s);
   if (context.report.has_one_year_runs())
     return context.i18n("one year in 20 has more than {}", downtime);
@@ -179,6 +180,7 @@ SummaryLines leading_lines(const SummaryContext& context, const ServiceEstimates
   if (leads_with_reliability(s)) return lines;
   lines.push_back({i18n("Availability"),
                    availability_summary(context, s) + exact_availability_note(context, s)});
+  if (context.is_brief() && is_availability_above_nine_nines(s)) return lines;
   lines.push_back({i18n("Downtime"), (s.is_of_average_guest ? i18n("for each guest, ") : "") +
                                          downtime_summary(context, s)});
   lines.push_back({i18n("Downtime"), bad_year_summary(context, s)});
@@ -352,7 +354,7 @@ std::string permanent_loss_sentence(const SummaryContext& context,
     return i18n("no modelled event destroys all copies");
   const std::string text = permanent_loss_text(i18n, service, context.estimates.rate_basis);
   return context.top_level_services.size() > 1
-             ? i18n("{}: data lost for good {}", service.name, text)
+             ? i18n("service {} loses its data for good {}", service.name, text)
              : i18n("data lost for good {}", text);
 }
 

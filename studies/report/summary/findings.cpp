@@ -28,21 +28,14 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
       per_period_text(i18n, basis,
                       i18n.in_context("writes")(
                           "{}", format_two_significant_digits(loss.lost_writes_per_year->value)));
-  if (loss.profile && loss.profile->rare) {
-    return i18n("{} on average; {} loses {}, and {}", amount, groups,
-                loss_class_text(i18n, basis, loss.profile->typical),
-                loss_class_text(i18n, basis, *loss.profile->rare));
-  }
-  if (incidents < 0.95 && loss.profile) {
-    return i18n("{} on average; {} loses {}", amount, groups,
-                loss_class_text(i18n, basis, loss.profile->typical));
-  }
-  if (incidents < 0.95) {
-    return i18n("{} on average; {} loses writes {}", amount, groups, frequency);
-  }
-  const std::string count = format_two_significant_digits(incidents);
-  return i18n("{0}; {2} loses writes in {1} incident{3}", amount, count, groups,
-              count == "1" ? "" : "s");
+  if (incidents >= 0.95 && !(loss.profile && loss.profile->rare))
+    return i18n("{}; {} loses some {}", amount, groups, frequency);
+  // The mean of rare losses says little, so it comes last.
+  if (!loss.profile) return i18n("{} loses writes {} (on average {})", groups, frequency, amount);
+  std::string sizes = loss_class_text(i18n, basis, loss.profile->typical);
+  if (loss.profile->rare)
+    sizes = i18n("{}, and {}", sizes, loss_class_text(i18n, basis, *loss.profile->rare));
+  return i18n("{} loses {} (on average {})", groups, sizes, amount);
 }
 
 /// Returns "a", "a or b", "a, b or c", or "a, b or one of 5 others".

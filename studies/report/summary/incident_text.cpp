@@ -87,14 +87,15 @@ std::string incident_outage_text(const Localiser& i18n, const Incident& row) {
     return row.guests_down > 0 ? time + ", " + guest_count_text(i18n, row.guests_down) : time;
   }
   if (row.may_be_partial && row.downtime_per_year_s > 0)
-    return i18n("{} on average", i18n.rough_duration(row.downtime_per_year_s / row.per_year.value));
+    return i18n("{} (partial outage)",
+                i18n.rough_duration(row.downtime_per_year_s / row.per_year.value));
   if (row.outages_per_year > 0) {
-    return i18n("{} in {} of cases",
+    return i18n("usually none ({} in {} of cases)",
                 i18n.rough_duration(row.downtime_per_year_s / row.outages_per_year),
                 i18n.rounded_percent(row.outages_per_year / row.per_year.value));
   }
   // A combination that loses data may come during an outage, which counts for its first failures.
-  return row.is_combination() ? "-" : "0";
+  return row.is_combination() ? i18n("no further time") : "0";
 }
 
 std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
@@ -109,7 +110,7 @@ std::string incident_loss_text(const Localiser& i18n, const Incident& row) {
     return i18n("for good in {} of cases",
                 i18n.rounded_percent(row.permanent_losses_per_year / row.per_year.value));
   }
-  return row.lost_writes_per_year > 0 ? i18n("rarely") : i18n("none");
+  return row.lost_writes_per_year > 0 ? i18n("in under 10 % of cases") : i18n("none");
 }
 
 bool misses_some_objective(const Incident& row) {
@@ -286,8 +287,9 @@ std::string event_verdict_text(const Localiser& i18n, const EventVerdict& verdic
   }
   if (!verdict.objective.is_rpo() && verdict.worst->is_decided_by_repair_distribution())
     text += i18n("; the exponential repair time decides this");
-  if (verdict.other_miss_count > 0)
-    text += i18n("; other events that miss it: {}", verdict.other_miss_count);
+  if (verdict.other_miss_count == 1) text += i18n("; also on 1 other event");
+  if (verdict.other_miss_count > 1)
+    text += i18n("; also on {} other events", verdict.other_miss_count);
   return text;
 }
 

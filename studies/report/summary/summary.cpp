@@ -28,13 +28,18 @@ std::string describe_runs(const SummaryContext& context) {
          (report.outcome.rare_event_summary ? i18n(" plus rare-event sampling") : "");
 }
 
+bool omits_negligible_downtime(const SummaryContext& context) {
+  return context.is_brief() &&
+         is_availability_above_nine_nines(*context.top_level_services.front());
+}
+
 /// Returns no rows for several services, whose table names the main cause of each.
 Table causes_table(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   Table table{{{i18n("Cause"), Table::Align::left},
                {context.with_per_year_or_run_suffix(i18n("Downtime"))},
                {i18n("Share")}}};
-  if (context.top_level_services.size() > 1) return table;
+  if (context.top_level_services.size() > 1 || omits_negligible_downtime(context)) return table;
   for (const auto& [label, share, downtime] :
        notable_causes(context, *context.top_level_services.front()))
     table.rows.push_back({{label, downtime, i18n.rounded_percent(share.value)}, share.value});
@@ -43,11 +48,13 @@ Table causes_table(const SummaryContext& context) {
 
 Section worst_day_section(const SummaryContext& context) {
   constexpr std::size_t kMaxIncidents = 3;
-  const std::vector<NotableIncident> rows =
+  std::vector<NotableIncident> rows =
       notable_incidents(context.i18n, context.estimates, kMaxIncidents);
   const auto loses_data = [](const NotableIncident& row) {
     return row.incident->permanent_share > 0 || row.incident->recovery_point_s.bad > 0;
   };
+  if (omits_negligible_downtime(context))
+    std::erase_if(rows, [&](const auto& row) { return !loses_data(row) && !row.misses_objective; });
   // Without repairs, an outage has no length and an incident no yearly frequency.
   if (std::ranges::all_of(context.top_level_services,
                           [](const auto* s) { return leads_with_reliability(*s); }) &&

@@ -32,12 +32,12 @@ std::string met_text(const Localiser& i18n, const ObjectiveEstimate& o) {
   if (o.is_slo() && !o.is_of_worst_year)
     return i18n("met on average, and in {}", met_in_text(i18n, o));
   if (o.is_slo()) {
-    return i18n("met on average in each year, and in {} or more",
+    return i18n("met on average even in the worst year, and in {} or more",
                 share_of_periods_text(i18n, o, share_shown_as_met(o)));
   }
   if (!o.is_rto_or_rpo()) return i18n("met in {}", met_in_text(i18n, o));
-  return i18n(o.covers.is_all() ? "met on each single event, and in {}"
-                                : "met on each covered event, and in {}",
+  return i18n(o.covers.is_all() ? "met for each failure that comes alone, and in {}"
+                                : "met for each covered failure that comes alone, and in {}",
               met_in_text(i18n, o));
 }
 
