@@ -19,7 +19,7 @@
 #include "studies/report/json/run_json.hpp"
 #include "studies/report/page/renderers.hpp"
 #include "studies/report/run/backtest_output.hpp"
-#include "studies/report/run/report.hpp"
+#include "studies/report/run/details.hpp"
 #include "studies/report/run/run_report.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/simulation/estimate/measures.hpp"
@@ -356,19 +356,30 @@ void check_report_option(const RunOptions& options) {
   }
 }
 
-std::string format_result(const RunOptions& options, const report::RunReportData& report,
-                          double elapsed_s, const std::optional<Backtest>& backtest) {
+std::string json_or_csv_result(const RunOptions& options, const report::RunReportData& report,
+                               const std::optional<Backtest>& backtest) {
   const report::OutputOptions& output = options.output;
   if (output.json) return report::report_json(report, backtest);
-  const report::AnsiStyle style(output);
-  const std::string history =
-      backtest ? "\n" + report::summary_lines_text(
-                            {report::backtest_line(*backtest, report::Language::english)}, style)
-               : "";
-  if (report::wants_text_output(output))
-    return report::report_text(report, style, elapsed_s) + history;
-  report::print_stderr("{}", history);
+  if (backtest) {
+    report::print_stderr("\n{}", report::summary_lines_text(
+                                     {report::backtest_line(*backtest, report::Language::english)},
+                                     report::AnsiStyle(output)));
+  }
   return report::report_csv(report, output.dataframe_csv);
+}
+
+report::Page run_page(const RunOptions& options, const LoadedInput& input,
+                      const report::RunReportData& report,
+                      const std::optional<Backtest>& backtest) {
+  report::Page page(options.output.language, report.topology.name);
+  // The summary is about a period, which runs that end at the first outage do not have.
+  if (!report.campaign.measure_options.until_first_outage) {
+    page = summarise(options, input, report, backtest, report::Medium::terminal).page;
+  } else if (input.imported) {
+    page.add(to_labelled_lines(import_summary_lines(input.imported->summary, page.language)));
+  }
+  if (!should_print_short_summary(options)) add_run_details(page, report);
+  return page;
 }
 
 int check_run(const Assessment& assessment, const RunOptions& options) {
@@ -411,7 +422,6 @@ int execute_run(const RunOptions& options) {
         if (!campaign.measure_options.until_first_outage) status.update_provisional_figure(so_far);
         status.show(campaign, progress);
       });
-  const double elapsed_s = status.elapsed_s();
   status.clear();
 
   if (report::wants_text_output(options.output))
@@ -423,13 +433,12 @@ int execute_run(const RunOptions& options) {
   report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;
-  if (report::wants_text_output(options.output) && !campaign.measure_options.until_first_outage) {
-    report::print_stdout(report::page_for_stdout(
-        summarise(options, input, report, backtest, report::Medium::terminal).page,
-        options.output));
+  if (report::wants_text_output(options.output)) {
+    report::print_stdout(
+        page_for_stdout(run_page(options, input, report, backtest), options.output));
+  } else {
+    print_result(json_or_csv_result(options, report, backtest), input, options.output);
   }
-  if (!should_print_short_summary(options))
-    print_result(format_result(options, report, elapsed_s, backtest), input, options.output);
   if (!options.report_path.empty() && outcome.summary.runs > 0) {
     files.report.write(html_report(options, input, report, result, backtest));
     if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
@@ -458,8 +467,7 @@ void add_run_output_options(Command& command, RunOptions& options) {
   add_force_flag(command, options.output);
   command.add_flag("--no-figures", options.omit_charts, "Write the report without charts")
       .requires_option("--report");
-  command.add_flag("--details", options.show_details,
-                   "Print detailed results instead of the summary");
+  command.add_flag("--details", options.show_details, "Print detailed results after the summary");
   add_language_option(command, options.output);
   add_output_options(command, options.output);
   add_dataframe_csv_flag(command, options.output);

@@ -59,6 +59,26 @@ details { margin: 10px 0; } summary { cursor: pointer; color: var(--accent); }
 }
 )";
 
+// Adds to the style sheet of the printed reports.
+constexpr const char* kPaperCss = R"(
+.sheet .page { --ground: #fff; --surface: #f3f4f6; --text: var(--ink); --faint: var(--soft);
+  --line: var(--rule); --accent: var(--pick); --good: #00695c; --warning: #6e4a00; --bad: var(--miss); }
+.sheet .page h3 { font-size: 9.5pt; margin: 3mm 0 0; break-after: avoid; }
+.sheet .page :is(p, ul, dl) { font-size: 8.5pt; line-height: 12pt; margin: 1.5mm 0; }
+.sheet .page :is(h2, h3) + .faint { margin: 0; break-after: avoid; }
+.sheet .page dl { grid-template-columns: fit-content(30%) minmax(0, 1fr); gap: .6mm 4mm; }
+.sheet .page dt { grid-column: 1; color: inherit; } .sheet .page dd { grid-column: 2; }
+.sheet .page :is(p, dd) small { display: inline; }
+.page .faint { color: var(--faint); } .page .warning { color: var(--warning); }
+.page .bad { color: var(--bad); font-weight: 600; } .page .strong { font-weight: 700; }
+.sheet .page .right { text-align: right; } .sheet .page td.right { white-space: nowrap; }
+.page .bar { width: 22%; } .page .bar div { height: 2.6mm; margin-top: .7mm; background: var(--accent); }
+.page .figures { display: flex; gap: 8mm; font-weight: 700; }
+.page .beside { display: grid; grid-template-columns: repeat(auto-fill, minmax(75mm, 1fr)); gap: 0 10mm; }
+.sheet .page figure { max-width: none; } .sheet .page figure svg { max-height: 170mm; }
+@media screen and (prefers-color-scheme: dark) { .sheet .page figure > svg:first-child { background: #1b222a; } }
+)";
+
 std::string inline_html(const Text& text) {
   // By `Tone`.
   constexpr std::array kClasses{"", "good", "warning", "bad", "strong", "faint"};
@@ -82,7 +102,9 @@ bool shares_a_row(const Block& block) {
 
 struct HtmlRenderer {
   std::string operator()(const Section& section) const {
-    const HtmlRenderer inner{i18n, level + (section.title.empty() ? 0 : 1)};
+    const HtmlRenderer inner{
+        i18n, level + (section.title.empty() ? 0 : 1),
+        section.placement == Section::Placement::beside ? ChartWidth::narrow : chart_width};
     const auto draw = [&](const Block& block) { return std::visit(inner, block) + "\n"; };
     std::string body =
         section.note.empty() ? "" : html_tag("p", html_with_code(section.note), "faint");
@@ -130,6 +152,7 @@ struct HtmlRenderer {
     std::string titles;
     for (const Table::Column& column : table.columns)
       titles += cell("th", column, html_with_code(column.title));
+    if (table.rows.front().share) titles += html_tag("th", "");
     std::string rows;
     for (const Table::Row& row : table.rows) {
       std::string cells;
@@ -161,13 +184,15 @@ struct HtmlRenderer {
   std::string operator()(const Chart& chart) const {
     const std::string caption =
         escape_html(chart.title) + html_tag("small", escape_html(chart.subtitle));
-    return html_tag("figure", html_tag("figcaption", caption) + chart_svg(chart, i18n));
+    return html_tag("figure",
+                    html_tag("figcaption", caption) + chart_svg(chart, i18n, chart_width));
   }
 
   std::string operator()(const Picture& picture) const { return html_tag("figure", picture.svg); }
 
   Localiser i18n;
   int level;  ///< of the next heading
+  ChartWidth chart_width = ChartWidth::wide;
 };
 
 }  // namespace
@@ -180,6 +205,12 @@ std::string page_html(const Page& page) {
       "<style>{}</style>\n</head>\n<body>\n<main>\n{}\n</main>\n</body>\n</html>\n",
       page.language == Language::korean ? "ko" : "en", escape_html(page.title), kPageCss,
       HtmlRenderer{Localiser(page.language), 1}(static_cast<const Section&>(page)));
+}
+
+std::string page_html_on_paper(const Page& page) {
+  const HtmlRenderer renderer{Localiser(page.language), 2};
+  return html_tag("style", kPaperCss) +
+         html_tag("div", renderer(static_cast<const Section&>(page)), "page");
 }
 
 }  // namespace nines::report

@@ -51,11 +51,9 @@ font-size:8pt;line-height:10.4pt}
 .sheet dt{font-weight:600;color:var(--pick)}.sheet dd{margin:0}
 .sheet .charts{display:flex;flex-wrap:wrap;gap:0 10mm}
 .sheet .charts figure{flex:0 0 85mm;max-width:100%}
-.sheet figure.wide{max-width:none}.sheet figure.wide svg{max-height:170mm}
-@media screen and (prefers-color-scheme:dark){.sheet figure.wide svg{background:#1b222a}}
 .sheet summary{cursor:pointer;color:var(--pick);margin-top:2mm}
 .sheet pre{font-size:8.2pt;line-height:11pt;white-space:pre-wrap}
-.sheet .good{color:#00695c}.sheet .warn{color:#6e4a00}
+.sheet .good{color:#00695c}
 .sheet figure{margin:4.2mm 0 0;padding:0;border:0;background:none;max-width:75mm;break-inside:avoid}
 .sheet figcaption{font-size:8.6pt;line-height:11.4pt;font-weight:600;margin:0 0 .8mm;padding:0;
 color:var(--ink)}

@@ -1,4 +1,4 @@
-// Formats the result of `nines run` as text.
+// Pairs the estimates of a run with the values of its Markov chain.
 #pragma once
 
 #include <string>
@@ -22,8 +22,5 @@ struct SimulatedVsExact {
 /// Pairs the estimates of `service` with their exact values: those over the horizon if the exact
 /// solution has them, otherwise those of the steady state.
 std::vector<SimulatedVsExact> compare_with_exact(const RunReportData& report, std::size_t service);
-
-/// Returns the detailed terminal output. `elapsed_s` is the wall-clock time of the simulation.
-std::string report_text(const RunReportData& report, const AnsiStyle& style, double elapsed_s);
 
 }  // namespace nines::report

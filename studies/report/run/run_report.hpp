@@ -1,11 +1,10 @@
 // The HTML report of a single run, for the command line and the GUI. It is the purchase report for
-// one design, followed by the run's summary, diagram and charts.
+// one design, followed by the run's summary, diagram, charts and details.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "studies/report/run/report.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/simulation/run/run_result.hpp"
 

@@ -231,31 +231,4 @@ std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessmen
   return risks;
 }
 
-std::vector<std::string> assumption_details(const Assessment& estimates) {
-  const Localiser english(Language::english);
-  std::vector<std::string> paragraphs;
-  for (const AssumptionList& same : by_idealisation(all_assumptions(estimates))) {
-    const auto keys = [&](const auto& value_of) {
-      return join(same.front()->keys, ", ", [&](const OmittedKey& key) {
-        return key_within_entry(key) + ": " + value_of(key);
-      });
-    };
-    paragraphs.push_back(fmt::format(
-        "{} ({}); {}", claim_text(english, same, 5), keys([](auto& key) { return key.spelling; }),
-        same.front()->has_typical_values()
-            ? std::string("typical: ") + same.front()->idealisation->typical
-            : "not measured"));
-  }
-  if (estimates.assumption_effects.are_unchecked())
-    paragraphs.emplace_back("the effect of the typical values is not checked");
-  if (paragraphs.empty() || estimates.assumption_effects.runs == 0) return paragraphs;
-  const std::string figures =
-      join(grown_figures_text(english, estimates.rate_basis, estimates.assumption_effects.services),
-           "; ");
-  paragraphs.push_back(fmt::format("with the typical values, in {}: {}",
-                                   format_count(estimates.assumption_effects.runs, "paired run"),
-                                   figures.empty() ? "no figure grows by 10 %" : figures));
-  return paragraphs;
-}
-
 }  // namespace nines::report

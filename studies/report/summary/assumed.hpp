@@ -35,7 +35,4 @@ std::string assumed_text(const Localiser& i18n, const Assessment& estimates);
 /// Returns short names for the major harms that have no typical value.
 std::vector<std::string> unmeasured_risks(const Localiser& i18n, const Assessment& estimates);
 
-/// Returns a paragraph for each idealisation in use, for `--details`.
-std::vector<std::string> assumption_details(const Assessment& estimates);
-
 }  // namespace nines::report

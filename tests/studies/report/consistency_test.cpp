@@ -10,7 +10,8 @@
 #include "models/measures/failed_share.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
 #include "studies/report/json/run_json.hpp"
-#include "studies/report/run/report.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/run/details.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
@@ -195,7 +196,6 @@ void expect_same_objectives(const report::RunReportData& report, const RenderedO
   for (const auto& rule : outputs.json.value("rules", nlohmann::json::object()))
     breaks_rule |= rule.at("verdict") == "missed";
   EXPECT_EQ(has_substring(outputs.summary, "MISSED"), any_missed || breaks_rule) << outputs.summary;
-  EXPECT_EQ(has_substring(outputs.details, "MISSED"), any_missed) << outputs.details;
   if (report.topology.services.size() > 1) return;
   Verdict worst = Verdict::met;
   for (const report::KeyFigure& figure :
@@ -245,9 +245,11 @@ void expect_outputs_agree_for_topology(const std::string& text) {
   const report::RunReportData report{topology, campaign, result.outcome, result.estimates};
   const TempDir folder;
   std::ofstream(folder / "test.yaml") << to_expanded_yaml_text(topology, loaded.data_files);
+  report::Page details(report::Language::english);
+  add_run_details(details, report);
   const RenderedOutputs outputs{
-      unwrapped(report::summary_text(report::make_summary(report, {}), report::AnsiStyle(false))),
-      report::report_text(report, report::AnsiStyle(false), 0.0),
+      unwrapped(page_text(report::make_summary(report, {}).page, report::AnsiStyle(false))),
+      unwrapped(page_text(details, report::AnsiStyle(false))),
       nlohmann::json::parse(report::report_json(report)),
       nlohmann::json::parse(
           run_nines_cli("spof --order 1 --json " + folder / "test.yaml").stdout_text)};
@@ -272,7 +274,7 @@ void expect_outputs_agree_for_topology(const std::string& text) {
   const bool has_spof = !std::ranges::all_of(reported, &NameSet::empty);
   EXPECT_EQ(std::regex_search(outputs.summary, std::regex("single points? of failure")), has_spof)
       << outputs.summary;
-  const std::regex spof_risk("(always|once the load has grown); single point");
+  const std::regex spof_risk("(always|once the load has grown); a failure of one");
   EXPECT_TRUE(reported.size() > 3 || std::regex_search(outputs.details, spof_risk) == has_spof)
       << outputs.details;
   EXPECT_FALSE(std::regex_search(outputs.summary + outputs.details, std::regex("[0-9]e[-+][0-9]")));

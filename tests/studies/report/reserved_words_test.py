@@ -64,7 +64,7 @@ def outputs(program, names, patch_min):
             file.write(TOPOLOGY.substitute(names, patch_min=patch_min))
         text = "".join(subprocess.check_output([program, *command, "design.yaml"], cwd=folder,
                                                text=True) for command in COMMANDS)
-    return re.sub(r'"input_hash": "\w+"|(?<=seed 1) +[\d.]+ s', "", text)
+    return re.sub(r'"input_hash": "\w+"', "", text)
 
 
 def is_comparable(names):

@@ -102,8 +102,9 @@ std::set<std::string> english_words_in_korean_report(std::string html) {
   std::string spaced;
   for (const char c : html) spaced += c == '<' ? " <" : std::string(1, c);
   std::set<std::string> words = latin_words(html_as_text(spaced));
-  for (const char* const word : {"Shop", "shop", "users", "web", "db", "crash", "disk", "ops",
-                                 "USD", "SLO", "RTO", "RPO", "SPOF", "lt", "gt"})
+  for (const char* const word :
+       {"Shop", "shop", "users", "web", "db", "crash", "disk", "ops", "reads", "writes", "ms",
+        "USD", "SLO", "RTO", "RPO", "SPOF", "lt", "gt"})
     words.erase(word);
   return words;
 }
@@ -129,10 +130,10 @@ TEST(RunReport, HasTheFirstPageAndAssumptionsOfAPurchaseReportAndAllCharts) {
   const std::string text = html_as_text(html);
   EXPECT_TRUE(has_text(text, "Time to failure of web|30 days on average90 % between "));
   for (const char* const part :
-       {"Summary", "Lost writes a year", "Where the downtime comes from", "Yearly downtime",
+       {"Summary", "lost writes a year", "Where the downtime comes from", "Yearly downtime",
         "Share of outages that last longer", "Convergence of the availability estimate",
-        "Writes lost per incident", "Downtime by trigger", "Downtime by category",
-        "640 runs of one year", "rpo_time: 5min"})
+        "Lost acknowledged writes", "Downtime by trigger", "Downtime by cut set",
+        "640, each of 1 y", "rpo_time: 5min"})
     EXPECT_TRUE(has_text(text, part));
   EXPECT_FALSE(has_text(html, "<script"));
 }
@@ -153,7 +154,8 @@ TEST(RunReport, WithoutChartsKeepsTheTables) {
 }
 
 TEST(RunReport, HasNoPageForApprovalIfRunsAreShorterThanAYear) {
-  const std::string text = html_as_text(report_of_run(kShopYaml, {.horizon_s = kYear_s / 12}));
+  const std::string text = html_as_text(
+      without_elements(report_of_run(kShopYaml, {.horizon_s = kYear_s / 12}), "style"));
   EXPECT_FALSE(has_text(text, "Signature"));
   EXPECT_TRUE(has_text(text, "ShopSummary"));
 }

@@ -1,10 +1,12 @@
 // Tests that the effects of one-off events are reported per run, not extrapolated to a year.
 #include <map>
+#include <regex>
 
 #include <fmt/format.h>
 
 #include "studies/report/json/run_json.hpp"
-#include "studies/report/run/report.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/run/details.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/named_estimates.hpp"
 #include "tests/support/support.hpp"
@@ -154,8 +156,10 @@ TEST(RateBasis, PerRunValuesAppearInEstimatesAndReports) {
   const Topology topology = topology_from_yaml(text);
   const Assessment assessment = assess({&topology, *a.system, campaign, a.outcome});
   const report::RunReportData report{topology, campaign, a.outcome, assessment};
-  const std::string report_text = report::report_text(report, report::AnsiStyle(false), 0.0);
-  EXPECT_NE(report_text.find("5 min a run"), std::string::npos) << report_text;
+  report::Page page(report::Language::english);
+  add_run_details(page, report);
+  const std::string report_text = page_text(page, report::AnsiStyle(false));
+  EXPECT_TRUE(std::regex_search(report_text, std::regex("downtime a run +5 min"))) << report_text;
   EXPECT_EQ(report_text.find("a year"), std::string::npos) << report_text;
   EXPECT_NE(report::report_json(report).find("\"outages_per_run\""), std::string::npos);
 }

@@ -2,6 +2,7 @@
 // finish, and give estimates within their valid ranges.
 #include <cmath>
 #include <random>
+#include <regex>
 #include <set>
 
 #include <fmt/format.h>
@@ -9,7 +10,8 @@
 
 #include "models/measures/open_outages.hpp"
 #include "studies/report/json/run_json.hpp"
-#include "studies/report/run/report.hpp"
+#include "studies/report/page/renderers.hpp"
+#include "studies/report/run/details.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/estimate/undersampled.hpp"
 #include "studies/simulation/rare_events/estimates/combine.hpp"
@@ -143,8 +145,10 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
       expect_in_range(share.share, 0.0, 1.0, "blame");
     const report::RunReportData report{*loaded.topology, campaign, outcome, estimates, false};
     EXPECT_NE(report::report_json(report), "");
-    EXPECT_EQ(report::report_text(report, report::AnsiStyle(false), 0.0).find("nan"),
-              std::string::npos);
+    report::Page page(report::Language::english);
+    add_run_details(page, report);
+    const std::string details = page_text(page, report::AnsiStyle(false));
+    EXPECT_FALSE(std::regex_search(details, std::regex(R"(\b(nan|inf)\b)"))) << details;
 
     // Each set of failures that caused downtime must contain a minimal cut set of the structure.
     const StructuralAnalysis structure =
