@@ -67,7 +67,7 @@ def main(program, folder):
     }
     assert len(theirs) == 6, theirs
     for table, law, mean_days, form in (line.split() for line in theirs):
-        row = re.search(rf"^  {law} +mean ([\d.]+)(\w+).*", ours[table], flags=re.M)
+        row = re.search(rf"^  {law} +([\d.]+)(\w+).*", ours[table], flags=re.M)
         print(f"{table}: R {float(mean_days):.4g} d, {float(form):.4g}; nines{row[0]}")
         # nines prints three digits.
         assert abs(float(row[1]) * DAYS[row[2]] / float(mean_days) - 1) < 0.006

@@ -1,19 +1,15 @@
 #include "studies/interfaces/cli/history.hpp"
 
 #include <filesystem>
-#include <set>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/text.hpp"
+#include "studies/interfaces/cli/history_page.hpp"
 #include "studies/interfaces/cli/options.hpp"
-#include "studies/records/format.hpp"
-#include "studies/records/history/rates.hpp"
 #include "studies/report/format/json_fields.hpp"
-#include "studies/report/format/localiser.hpp"
 #include "studies/report/format/output.hpp"
-#include "studies/report/format/text.hpp"
+#include "studies/report/page/renderers.hpp"
 #include "studies/simulation/estimate/rows.hpp"
 #include "studies/simulation/version/version.hpp"
 
@@ -35,78 +31,14 @@ history::Records read_all_records(const HistoryOptions& options, std::string fir
   return records;
 }
 
-std::string first_distinct_names(const std::vector<std::string>& names) {
-  const std::set<std::string> distinct(names.begin(), names.end());
-  return without_control_characters(
-      report::Localiser(report::Language::english).join_names({distinct.begin(), distinct.end()}));
-}
-
-std::string record_notes_text(const history::Notes& notes) {
-  std::string text;
-  for (const auto& [what, subjects] : notes) {
-    text += fmt::format("  {}{}: {}\n", what,
-                        subjects.size() > 1 ? fmt::format(" ({})", subjects.size()) : "",
-                        first_distinct_names(subjects));
-  }
-  return text;
-}
-
-std::string outage_remark(const history::ObservedOutage& outage) {
-  return outage.has_common_cause ? "common cause"
-         : !outage.is_begin_seen ? "start not seen"
-         : !outage.is_end_seen   ? "end not seen"
-                                 : "";
-}
-
 std::string observed_outages_csv(const history::OutageHistory& seen) {
   std::string csv = format_csv_line({"component", "start", "end", "remark"});
   for (const history::ObservedOutage& o : seen.outages) {
     csv += format_csv_line({o.component, history::format_utc(o.period.begin_s),
-                            history::format_utc(o.period.end_s), outage_remark(o)});
+                            history::format_utc(o.period.end_s),
+                            outage_remark(report::Localiser(report::Language::english), o)});
   }
   return csv;
-}
-
-std::string observed_outages_text(const history::OutageHistory& seen) {
-  constexpr std::size_t kMaxListed = 8;
-  std::string text = seen.outages.empty() ? "" : "\n";
-  for (const history::ObservedOutage& o : first_n(seen.outages, kMaxListed)) {
-    const std::string remark = outage_remark(o);
-    text += fmt::format("  {}  {}  {}{}\n", history::format_utc(o.period.begin_s),
-                        report::pad_right(report::format_duration(o.period.length_s()), 12),
-                        o.component, remark.empty() ? "" : " (" + remark + ")");
-  }
-  if (seen.outages.size() > kMaxListed) {
-    text +=
-        fmt::format("  and {} more; --outages FILE lists all\n", seen.outages.size() - kMaxListed);
-  }
-  return text;
-}
-
-using YamlPairs = std::vector<std::pair<std::string, std::string>>;
-
-YamlPairs with_source_key(const std::vector<history::MeasuredKey>& keys, const std::string& files) {
-  YamlPairs pairs;
-  std::vector<std::string> citations;
-  for (const auto& [key, value, evidence] : keys) {
-    pairs.emplace_back(key, value);
-    citations.push_back(key + ": " + double_quoted(fmt::format("own: {}, {}", files, evidence)));
-  }
-  pairs.emplace_back("source", "{" + join(citations, ", ") + "}");
-  return pairs;
-}
-
-std::string indented_yaml(const YamlPairs& pairs) {
-  return join(pairs, "",
-              [](const auto& p) { return fmt::format("  {}: {}\n", p.first, p.second); });
-}
-
-std::string limit_of_records(const history::OutageHistory& seen) {
-  if (seen.kind == history::RecordKind::pods)
-    return "restart counts give no repair time, and miss the pods that were replaced";
-  if (seen.kind == history::RecordKind::samples)
-    return "outages shorter than the step of " + format_fitted_time(seen.step_s) + " can be missed";
-  return "the time until an incident was opened is not part of the repair time";
 }
 
 void warn_of_burst(const history::OutageHistory& seen) {
@@ -174,12 +106,13 @@ bool asks_for_history_fit(const HistoryOptions& options) {
               .empty();
 }
 
-void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures) {
+void print_fit(const report::OutputOptions& output, const report::Page& page, const Json& figures) {
+  if (!output.json) return report::print_stdout(page_for_stdout(page, output));
   Json json = {
       {"schema_version", report::kJsonSchemaVersion}, {"command", "fit"}, {"version", version()}};
   json.update(figures);
-  json["text"] = text;
-  report::print_stdout(output.json ? json.dump(2) + "\n" : text);
+  json["text"] = page_text(page, report::AnsiStyle(false));
+  report::print_stdout(json.dump(2) + "\n");
 }
 
 void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence,
@@ -191,39 +124,20 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
   std::vector<std::string> names = options.files;
   for (std::string& name : names)
     name = name == "-" ? "standard input" : std::filesystem::path(name).filename().string();
-  const std::string files = first_distinct_names(names);
-  const bool is_of_pods = seen.kind == history::RecordKind::pods;
-  const std::vector<history::MeasuredKey> keys = history::measure_failure_mode(seen, confidence);
-  const YamlPairs mode = with_source_key(keys, files);
-  std::string text =
-      fmt::format("{}   {} from {} to {}\n{}  {}\n{}\nFailure mode of each, from {}:\n{}", files,
-                  report::format_count(seen.component_count, is_of_pods ? "pod" : "component"),
-                  history::format_utc(seen.period.begin_s), history::format_utc(seen.period.end_s),
-                  record_notes_text(seen.notes), limit_of_records(seen),
-                  observed_outages_text(seen), keys.front().evidence, indented_yaml(mode));
+  const std::string path = !options.failure_mode_path.empty()       ? options.failure_mode_path
+                           : seen.kind == history::RecordKind::pods ? "types.pod.failures.crash"
+                                                                    : "types.server.failures.crash";
+  const OutageHistoryFit fit{names, seen, history::measure_failure_mode(seen, confidence),
+                             history::measure_common_cause(seen, confidence), path};
   Json figures = {{"components", seen.component_count}};
-  for (const history::MeasuredKey& measured : keys)
+  for (const history::MeasuredKey& measured : fit.failure_mode)
     figures["failure_mode"][measured.key] = measured.value;
-  if (const auto common = history::measure_common_cause(seen, confidence); !common.empty()) {
-    for (const history::MeasuredKey& measured : common)
-      figures["common_cause"][measured.key] = measured.value;
-    text += is_of_pods
-                ? "\nRestarted with their node, not counted above. Pods show only their last "
-                  "restart, so give each node at least:\n"
-                : "\nAll down at once, not counted above. Unless the monitoring failed, give their "
-                  "domain:\n";
-    text += indented_yaml(with_source_key(common, files));
-  }
-  const std::string path = !options.failure_mode_path.empty() ? options.failure_mode_path
-                           : is_of_pods                       ? "types.pod.failures.crash"
-                                                              : "types.server.failures.crash";
-  text += "\nAs options of nines run (--mode changes the path):\n" +
-          join(mode, " \\\n", [&](const auto& p) {
-            return "  --set " + shell_quote(fmt::format("{}.{}={}", path, p.first, p.second));
-          });
+  for (const history::MeasuredKey& measured : fit.common_cause)
+    figures["common_cause"][measured.key] = measured.value;
   warn_of_burst(seen);
   if (!options.outages_path.empty()) outages.write(observed_outages_csv(seen));
-  if (options.outages_path != "-") print_fit(output, text + "\n", figures);
+  if (options.outages_path != "-")
+    print_fit(output, outage_history_page(fit, output.language), figures);
 }
 
 void add_backtest_options(Command& command, HistoryOptions& options) {
@@ -259,7 +173,9 @@ Backtest read_service_history(const HistoryOptions& options, const Topology& top
   history::OutageHistory seen =
       history::find_service_outages(std::move(records), options.observation, service);
   seen.notes.erase("columns");
-  if (!seen.notes.empty()) report::print_stderr("--history:\n{}", record_notes_text(seen.notes));
+  report::Page notes(report::Language::english, "--history:");
+  notes.add(record_notes_list(report::Localiser(notes.language), seen.notes));
+  if (!seen.notes.empty()) report::print_stderr("{}", page_text(notes, report::AnsiStyle(false)));
   return {service, seen.observed_s, {static_cast<double>(seen.failure_count)}, {seen.down_s}};
 }
 

@@ -4,6 +4,7 @@
 #include "engine/base/json.hpp"
 #include "studies/interfaces/cli/command.hpp"
 #include "studies/records/history/outages.hpp"
+#include "studies/report/page/page.hpp"
 #include "studies/simulation/run/backtest.hpp"
 #include "topologies/document/topology.hpp"
 
@@ -25,8 +26,8 @@ bool asks_for_history_fit(const HistoryOptions& options);
 /// `first_text` is the content of the first file, which may have come from a pipe.
 void print_history_fit(const HistoryOptions& options, std::string first_text, double confidence,
                        const report::OutputOptions& output);
-/// Prints `text` or, with `--json`, the members of `figures` and the text, which has the caveats.
-void print_fit(const report::OutputOptions& output, const std::string& text, const Json& figures);
+/// Prints `page` or, with `--json`, the members of `figures` and its text, which has the caveats.
+void print_fit(const report::OutputOptions& output, const report::Page& page, const Json& figures);
 
 void add_backtest_options(Command& command, HistoryOptions& options);
 /// Returns the observed figures, and prints to standard error what was joined or left out.

@@ -213,9 +213,6 @@ void print_result(const std::string& result, const LoadedInput& input,
     Json json = Json::parse(result);
     json["import"] = report::import_summary_json(summary);
     report::print_stdout(json.dump(2) + "\n");
-  } else if (report::wants_text_output(output)) {
-    const std::string lines = report::import_summary_text(summary, report::AnsiStyle(output));
-    report::print_stdout(lines + "\n" + result);
   } else {
     print_import_summary_to_stderr(input);
     report::print_stdout(result);

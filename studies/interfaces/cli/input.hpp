@@ -67,8 +67,8 @@ std::string what_if_arguments_text(const WhatIf& what_if);
 /// Returns the paths of all files that were read, which no output may overwrite.
 std::vector<std::string> input_paths(const LoadedInput& input);
 
-/// Prints the result of a command with what was read, assumed and not read: above text, as the key
-/// "import" of JSON, and on standard error for CSV. The result for a topology is printed as it is.
+/// Prints JSON or CSV with what was read, assumed and not read: as the key "import" of JSON, and on
+/// standard error for CSV. The result for a topology is printed as it is.
 void print_result(const std::string& result, const LoadedInput& input,
                   const report::OutputOptions& output);
 /// Prints a page as text or Markdown, with those lines at its end.

@@ -4,14 +4,12 @@
 #include <array>
 #include <cmath>
 #include <cstdlib>
-#include <map>
 #include <string_view>
 
 #include <unistd.h>
 
 #include <fmt/format.h>
 
-#include "engine/base/lists.hpp"
 #include "engine/base/utf8.hpp"
 #include "models/declarations/units.hpp"
 #include "studies/simulation/estimate/estimates.hpp"
@@ -29,39 +27,6 @@ std::string without_ansi_escapes(const std::string& text) {
     if (in_escape && c == 'm') in_escape = false;
   }
   return out;
-}
-
-/// The text before and after the value of a measure.
-struct MeasureLineWording {
-  std::string label;
-  std::string suffix;
-};
-
-/// Returns the wording for a measure. By default, the label is its key without the unit.
-MeasureLineWording measure_line_wording(std::string_view key) {
-  static const std::map<std::string_view, MeasureLineWording> kWordings{
-      {"time_at_risk", {"at risk", "of the time, one more failure would cause an outage"}},
-      {"time_in_work", {"in maintenance", "of the time"}},
-      {"utilisation", {"utilisation", "on the busiest member"}},
-      {"utilisation_in_busiest_hour", {"peak utilisation", "in the busiest hour of the week"}},
-      {"utilisation_with_one_lost", {"N-1 utilisation", "at peak, after the worst single failure"}},
-      {"stockout_probability", {"out of spares", "of runs"}},
-      {"members", {"members", "on average"}},
-      {"time_at_scaling_limit", {"at scaling limit", "of the time"}},
-      {"availability_in_service_hours", {"availability", "in service hours"}},
-      {"fail_opens_per_year", {"fails open", ""}},
-      {"pauses_per_year", {"member pauses", ""}},
-      {"unrecoverable_losses_per_year", {"all backups lost", ""}},
-      {"victims_per_year", {"members stopped", ""}},
-      {"work_left_over_per_year", {"rollout overruns", ""}},
-      {"releases_undone_per_year", {"rollbacks", ""}}};
-  if (const auto found = kWordings.find(key); found != kWordings.end()) return found->second;
-  std::string label(key);
-  for (const std::string_view unit : {"_per_year", "_s"}) {
-    if (label.ends_with(unit)) label.resize(label.size() - unit.size());
-  }
-  std::ranges::replace(label, '_', ' ');
-  return {label, ""};
 }
 
 }  // namespace
@@ -264,58 +229,6 @@ std::string wrap_text(const std::string& text, std::size_t width, const std::str
 std::string labelled_line(const std::string& label, const std::string& text) {
   return "  " + pad_right(label, kLabelWidth) + (display_width(label) < kLabelWidth ? "" : " ") +
          text + "\n";
-}
-
-std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style) {
-  if (!(e.value > 0))
-    return fmt::format("none seen; fewer than {} {}", format_number(e.high), period);
-  return style.estimate_text(e, format_number, period);
-}
-
-std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
-                                const std::string& period, const AnsiStyle& style) {
-  constexpr std::size_t kMaxComponents = 3;
-  std::string out;
-  for (const MeasureEstimate& measured : estimates) {
-    const Estimate& e = measured.estimate;
-    const Measure::Kind kind = measured.measure->kind;
-    const MeasureLineWording wording = measure_line_wording(measured.measure->key);
-    const bool is_uninformative = kind == Measure::Kind::share && spans_all_shares(e);
-    const auto with_interval = [&](const auto& format) {
-      const std::string value =
-          format(e.value) + (wording.suffix.empty() ? "" : " ") + wording.suffix;
-      if (is_uninformative) return value + style.too_few_samples_note();
-      return e.low < e.high ? value + style.interval_text(e, format) : value;
-    };
-    // The half-width sets the decimals shown; its floor allows about four significant digits.
-    const double half_width = is_uninformative || lacks_upper_limit(e)
-                                  ? 0.1 * e.value
-                                  : std::max(0.5 * (e.high - e.low), 0.002 * e.value);
-    const auto as_percent = [&](double x) { return format_percent_digits(x, half_width) + " %"; };
-    const bool is_yearly = kind == Measure::Kind::time_per_year;
-    const auto as_time = [&](double s) {
-      return format_duration(s) + (is_yearly ? " " + period : "");
-    };
-    const std::string value_text =
-        !(e.value > 0)                             ? std::string("none seen")
-        : kind == Measure::Kind::share             ? with_interval(as_percent)
-        : is_yearly || kind == Measure::Kind::time ? with_interval(as_time)
-        : kind == Measure::Kind::amount ? with_interval([](double x) { return format_number(x); })
-                                        : format_rate(e, period, style);
-    out += labelled_line(wording.label, value_text);
-    std::string breakdown;
-    for (std::size_t i = 0; i < std::min(measured.by_component.size(), kMaxComponents); ++i) {
-      if (!(measured.by_component[i].second.value > 0)) break;
-      breakdown += fmt::format("{}{} {}", i > 0 ? ", " : "",
-                               strip_failure_domain_prefix(measured.by_component[i].first),
-                               as_percent(measured.by_component[i].second.value));
-    }
-    if (measured.by_component.size() > kMaxComponents) {
-      breakdown += fmt::format(" and {} more", measured.by_component.size() - kMaxComponents);
-    }
-    if (!breakdown.empty()) out += labelled_line("", style.faint(breakdown));
-  }
-  return out;
 }
 
 }  // namespace nines::report

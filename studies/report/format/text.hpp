@@ -51,15 +51,6 @@ class AnsiStyle {
                             const std::string& suffix = "") const {
     return format(e.value) + (suffix.empty() ? "" : " ") + suffix + interval_text(e, format);
   }
-  /// Returns a blank line, then a bold section heading followed by `note` in faint text.
-  std::string heading(const std::string& text, const std::string& note = "") const {
-    return "\n  " + bold(text) + (note.empty() ? note : faint(note)) + "\n";
-  }
-  /// Returns the last line of a truncated list, "  and 3 more", or "" if `total` <= `shown`.
-  std::string and_n_more_line(std::size_t total, std::size_t shown,
-                              const std::string& suffix = "") const {
-    return total > shown ? faint(fmt::format("  and {} more{}\n", total - shown, suffix)) : "";
-  }
   bool is_enabled() const { return enabled_; }
 
  private:
@@ -91,10 +82,6 @@ std::string format_number(double value);
 std::string format_decimal(double value, int digits);
 /// Formats a number of nines as "3.52", or as ">9" above `kMaxNines`.
 std::string format_nines(double nines, int decimals = 2);
-inline constexpr const char* kNegligibleDowntimeNote =
-    "the modelled causes are negligible; causes that are not modelled will dominate";
-inline constexpr const char* kIncompleteFailoverNote =
-    "failed or not needed (primary recovered first)";
 /// Formats a percentage without the % sign, to the second significant digit of `half_width`.
 std::string format_percent_digits(double share, double half_width);
 /// Formats 1 - `unavailability` as a percentage without the % sign, to the first digit of its
@@ -113,11 +100,5 @@ std::string wrap_text(const std::string& text, std::size_t width, const std::str
 /// Width of the label column in a `labelled_line` of terminal output.
 inline constexpr std::size_t kLabelWidth = 17;
 std::string labelled_line(const std::string& label, const std::string& text);
-
-/// Formats an event rate as "12.3 a year  (12.1 … 12.5)", or gives its upper limit if it is 0.
-std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style);
-/// Returns a generic "name  value" line per measure, with values for its first three components.
-std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
-                                const std::string& period, const AnsiStyle& style);
 
 }  // namespace nines::report

@@ -102,6 +102,15 @@ class Incidents(RecordTest):
         self.assertIn("mttf: 281d (196d..423d)", self.fit(text, "--components=20", *YEAR))
         self.assertIn("add --components N --until DATE", self.refusal(text, YEAR[0]))
 
+    def test_korean_and_markdown_give_the_same_failure_mode(self):
+        text = incident_csv({"a": [(0, 600), (300, 900), (DAY, DAY + 60)]})
+        english, korean, markdown = (self.fit(text, "--components=2", *YEAR, option)
+                                     for option in ("--language=en", "--language=ko", "--markdown"))
+        self.assertIn("겹치는 기록: a", korean)
+        for line in re.findall(r"(?:mttf|mttr|source): .*", english):
+            self.assertIn(line, korean)
+            self.assertIn(line, markdown)
+
     def test_no_failure_gives_the_rule_of_three(self):
         self.assertIn("mttf: 1220d\n", self.fit("host,start,end\n", "--components=10", *YEAR))
 
@@ -246,7 +255,7 @@ class Pods(RecordTest):
             self.restarted("a", "n1", DAY), self.restarted("b", "n1", DAY + 9),
             self.restarted("c", "n2", DAY), self.restarted("d", "n2", 9 * DAY, "Unknown")]})
         self.assertRegex(self.fit(text, "--until=2025-01-31"),
-                         "(?s)from 1 restart:.*mttf: 30d.*2 common failures")
+                         "(?s), 1 restart.*mttf: 30d.*2 common failures")
 
 
 class Samples(RecordTest):
@@ -278,7 +287,7 @@ class Samples(RecordTest):
     def test_an_outage_of_all_is_a_common_cause(self):
         text = answer(series("a", "1100011101"), series("b", "1110001111"))
         self.assertEqual([o[3] for o in self.outages(text)], ["common cause", "common cause", ""])
-        self.assertRegex(self.fit(text), "(?s)from 1 failure:.*1 common failure")
+        self.assertRegex(self.fit(text), "(?s), 1 failure.*1 common failure")
 
     def test_the_probe_counts_and_not_its_exporter(self):
         both = [series("a", "10111"), series("a", "11101", "probe_success")]
