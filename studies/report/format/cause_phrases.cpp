@@ -56,7 +56,7 @@ std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
     case DowntimePhase::log_full:
       return i18n("{} replication log full", subject);
     case DowntimePhase::queue_full:
-      return i18n("{} full", subject);
+      return i18n("queue {} full", subject);
     case DowntimePhase::paused:
       return i18n("{} paused", subject);
     case DowntimePhase::overload:

@@ -5,6 +5,7 @@
 
 #include "models/mechanisms/hosting/placement.hpp"
 #include "models/mechanisms/replication/storage_pool.hpp"
+#include "studies/report/summary/findings.hpp"
 
 namespace nines::report {
 namespace {
@@ -36,13 +37,15 @@ std::string fill_text(const Localiser& i18n, const Fill& fill) {
                          ? i18n("memory of {0}: {1}", fill.subject, fill_percent(today))
                          : i18n("{0}: {1} of {2} usable", fill.subject, fill_percent(today), size);
   const std::optional<Fill::Use>& after_loss = fill.today.after_worst_failure;
-  if (after_loss) text += i18n(", {0} without {1}", fill_percent(*after_loss), fill.worst_failure);
+  const auto without_worst = [&](const Fill::Uses& uses) {
+    if (!after_loss) return std::string();
+    return i18n(" ({0} without {1})", fill_percent(*uses.after_worst_failure), fill.worst_failure);
+  };
+  text += without_worst(fill.today);
   if (fill.grows()) {
-    const std::string lifetime = i18n.duration(fill.lifetime_s);
-    const std::string at_end = fill_percent(fill.at_end.all_working);
-    text += after_loss ? i18n("; after {0}: {1} and {2}", lifetime, at_end,
-                              fill_percent(*fill.at_end.after_worst_failure))
-                       : i18n("; after {0}: {1}", lifetime, at_end);
+    text += i18n("; after {0}: {1}", period_text(i18n, fill.lifetime_s),
+                 fill_percent(fill.at_end.all_working)) +
+            without_worst(fill.at_end);
   }
   if (fill.is_pool) {
     text += after_loss ? i18n("; fullest disk then up to {:.0f} %", 100.0 * highest_share(fill))

@@ -8,7 +8,7 @@
 
 namespace nines::report {
 
-/// Returns a line for each resource, the fullest first: "memory of pve-* 37 %, 48 % without pve-1".
+/// Returns a line for each resource, the fullest first: "CPU of pve-*: 37 % (48 % without pve-1)".
 SummaryLines fill_lines(const Localiser& i18n, const std::vector<Fill>& fill);
 
 }  // namespace nines::report

@@ -17,17 +17,16 @@ std::string outage_end_reason_text(const Localiser& i18n, SelfRecoveringOutage::
   return i18n(kEndPhrases.at(static_cast<std::size_t>(ended_by)));
 }
 
-/// Returns "30 a year; db loses writes in 2 incidents", or another form for rare losses.
+/// Returns "30 writes a year; db loses some 2 times a year", or another form for rare losses.
 std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& basis,
                              const ServiceDataLoss& loss, const std::string& groups) {
   const double incidents = loss.write_loss_events_per_year->value;
   const std::string frequency = frequency_text(i18n, basis, incidents);
   if (!loss.lost_writes_per_year || incidents < 1e-9)
     return i18n("{} loses writes {}", groups, frequency);
-  const std::string amount =
-      per_period_text(i18n, basis,
-                      i18n.in_context("writes")(
-                          "{}", format_two_significant_digits(loss.lost_writes_per_year->value)));
+  const std::string amount = per_period_text(
+      i18n, basis,
+      i18n("{} writes", format_two_significant_digits(loss.lost_writes_per_year->value)));
   if (incidents >= 0.95 && !(loss.profile && loss.profile->rare))
     return i18n("{}; {} loses some {}", amount, groups, frequency);
   // The mean of rare losses says little, so it comes last.

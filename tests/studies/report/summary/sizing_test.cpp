@@ -49,7 +49,7 @@ services: {office: {through: vm, downtime_cost: 2000 EUR/h}}
 
 TEST(VirtualMachines, TheSummarySaysHowFullTheHostsAreAndHowManyMachinesAHostTakesDown) {
   const CommandResult run = run_on_topology("run", kProxmox, "--runs 500");
-  expect_output(run, "memory of pve-*: 71 %, 95 % without pve-1");
+  expect_output(run, "memory of pve-*: 71 % (95 % without pve-1)");
   expect_output(run, "for each guest");
   const nlohmann::json spof = result_of("spof", kProxmox)["services"]["office"];
   EXPECT_TRUE(spof.at("single_points").empty()) << spof;
@@ -93,7 +93,7 @@ services: {{volumes: {{through: ceph, workload: {{reads: 10500/s, writes: 4500/s
   };
   expect_output(
       run_on_topology("run", cluster(9), "--runs 100"),
-      "ceph: 60 % of 120 TB usable, 90 % without osd-1; fullest disk then up to 104 %; no\n"
+      "ceph: 60 % of 120 TB usable (90 % without osd-1); fullest disk then up to 104 %; no\n"
       "                rebuild without rack-1");
   expect_output(run_on_topology("validate", cluster(3)),
                 "'ceph' holds 72 TB, but stops at 95 % of its usable 40 TB");

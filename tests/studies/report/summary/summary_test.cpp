@@ -108,7 +108,8 @@ TEST(SummaryHeadline, CountsPartialOutagesByTheirShareOfRequests) {
   const SummarisedRun run(pods_behind_gateway_yaml("292.2h"), 512);  // down 30 min a year
   EXPECT_NEAR(failed_request_time_per_year_s(run.service()).value, 50 * 60.0, 90.0);
   const std::string text = run.text();
-  EXPECT_TRUE(matches(text, R"(\nDowntime: (49|50|51)[.\d]* min .*; (39|40|41) % of it while)"));
+  EXPECT_TRUE(
+      matches(text, R"(\nDowntime: (49|50|51)[.\d]* min .*; (39|40|41) % of it from partial)"));
   EXPECT_TRUE(matches(text, R"(gateway-1 crash \| (29|30|31) min \| (59|60|61) %\nhangs of pods)"));
 }
 
