@@ -75,7 +75,7 @@ RecordTable::RecordTable(const SourceText& source, const LifetimeTableOptions& t
   pair_times_with_dates();
 }
 
-TableLayout RecordTable::layout() const {
+TableConventions RecordTable::layout() const {
   const auto names_times = [this](std::string_view name) {
     const ColumnRole role = role_of_name(name);
     return is_named_in_options(name) || is_point_in_time(role) || role == ColumnRole::lifetime ||

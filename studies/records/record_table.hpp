@@ -82,7 +82,7 @@ class RecordTable {
   std::vector<std::size_t> rows;
 
  private:
-  TableLayout layout() const;
+  TableConventions layout() const;
   bool is_named_in_options(std::string_view name) const;
   void reject_row_of_units();
   void select_rows();

@@ -41,7 +41,8 @@ bool is_readable_table(std::string_view text, const CsvTable& csv, Diagnostics& 
 
 }  // namespace
 
-DataTable::DataTable(std::string_view text, const TableLayout& layout, Diagnostics& diagnostics)
+DataTable::DataTable(std::string_view text, const TableConventions& layout,
+                     Diagnostics& diagnostics)
     : csv_(text, layout.comma), column_count_(layout.given_column_count) {
   if (!is_readable_table(text, csv_, diagnostics) || csv_.row_count() == 0) return;
   const std::optional<std::size_t> header_row = find_header(layout);
@@ -67,7 +68,7 @@ std::vector<CsvCell> DataTable::names_in(std::size_t row) const {
   return cells;
 }
 
-std::optional<std::size_t> DataTable::find_header(const TableLayout& layout) const {
+std::optional<std::size_t> DataTable::find_header(const TableConventions& layout) const {
   if (layout.given_column_count > 0)
     return layout.is_header(names_in(0)) ? std::optional<std::size_t>(0) : std::nullopt;
   const std::size_t end = std::min(csv_.row_count(), kMaxRowsAboveHeader);

@@ -14,7 +14,7 @@
 namespace nines {
 
 /// What the caller knows about a table.
-struct TableLayout {
+struct TableConventions {
   /// Recognises the header by the names in it. The rows above the header are titles.
   std::function<bool(const std::vector<CsvCell>&)> is_header;
   /// If not 0, the file needs no header, and only its first row may be one.
@@ -37,7 +37,7 @@ class DataTable {
  public:
   /// Reports a file that is no table in UTF-8, and a row with more cells than there are columns.
   /// The table then has no rows. `text` must outlive the table.
-  DataTable(std::string_view text, const TableLayout& layout, Diagnostics& diagnostics);
+  DataTable(std::string_view text, const TableConventions& layout, Diagnostics& diagnostics);
 
   /// Returns a cell for each column, or none if the file has no header. If `is_header` accepts no
   /// row, this is the first full row without a number, so that a message can offer its names.
@@ -66,7 +66,7 @@ class DataTable {
   // The rows that these take and return are those of `csv_`.
   std::vector<CsvCell> cells_of(std::size_t row) const;
   std::vector<CsvCell> names_in(std::size_t row) const;
-  std::optional<std::size_t> find_header(const TableLayout& layout) const;
+  std::optional<std::size_t> find_header(const TableConventions& layout) const;
   void read_header(std::size_t row);
   void read_rows(std::optional<std::size_t> header_row, Diagnostics& diagnostics);
   bool is_comment(const std::vector<CsvCell>& cells) const;

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "studies/interfaces/cli/history_page.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/json_fields.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/page/renderers.hpp"
+#include "studies/report/run/history_page.hpp"
 #include "studies/simulation/estimate/rows.hpp"
 #include "studies/simulation/version/version.hpp"
 
@@ -127,8 +127,8 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
   const std::string path = !options.failure_mode_path.empty()       ? options.failure_mode_path
                            : seen.kind == history::RecordKind::pods ? "types.pod.failures.crash"
                                                                     : "types.server.failures.crash";
-  const OutageHistoryFit fit{names, seen, history::measure_failure_mode(seen, confidence),
-                             history::measure_common_cause(seen, confidence), path};
+  const report::OutageHistoryFit fit{names, seen, history::measure_failure_mode(seen, confidence),
+                                     history::measure_common_cause(seen, confidence), path};
   Json figures = {{"components", seen.component_count}};
   for (const history::MeasuredKey& measured : fit.failure_mode)
     figures["failure_mode"][measured.key] = measured.value;
@@ -137,7 +137,7 @@ void print_history_fit(const HistoryOptions& options, std::string first_text, do
   warn_of_burst(seen);
   if (!options.outages_path.empty()) outages.write(observed_outages_csv(seen));
   if (options.outages_path != "-")
-    print_fit(output, outage_history_page(fit, output.language), figures);
+    print_fit(output, report::outage_history_page(fit, output.language), figures);
 }
 
 void add_backtest_options(Command& command, HistoryOptions& options) {
@@ -174,7 +174,7 @@ Backtest read_service_history(const HistoryOptions& options, const Topology& top
       history::find_service_outages(std::move(records), options.observation, service);
   seen.notes.erase("columns");
   report::Page notes(report::Language::english, "--history:");
-  notes.add(record_notes_list(report::Localiser(notes.language), seen.notes));
+  notes.add(report::record_notes_list(report::Localiser(notes.language), seen.notes));
   if (!seen.notes.empty()) report::print_stderr("{}", page_text(notes, report::AnsiStyle(false)));
   return {service, seen.observed_s, {static_cast<double>(seen.failure_count)}, {seen.down_s}};
 }

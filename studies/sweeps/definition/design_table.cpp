@@ -157,7 +157,7 @@ DesignTable::Column DesignTable::column_named(const std::string& name, SourceSpa
 }
 
 /// Without `given_names`, the header is the first row that names an input.
-TableLayout DesignTable::layout_for(const std::vector<std::string>& given_names) const {
+TableConventions DesignTable::layout_for(const std::vector<std::string>& given_names) const {
   const auto is_input = [this](const CsvCell& cell) {
     return names_input(column_named(std::string(cell.text), cell.span).name);
   };

@@ -37,7 +37,7 @@ class DesignTable {
   };
   bool names_input(const std::string& name) const;
   Column column_named(const std::string& name, SourceSpan span) const;
-  TableLayout layout_for(const std::vector<std::string>& given_names) const;
+  TableConventions layout_for(const std::vector<std::string>& given_names) const;
   void use_header(const DataTable& table);
   void use_given_names(const DataTable& table, const YamlValue& names);
   void read_rows(const DataTable& table, const std::string& text);

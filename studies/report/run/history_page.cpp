@@ -1,4 +1,4 @@
-#include "studies/interfaces/cli/history_page.hpp"
+#include "studies/report/run/history_page.hpp"
 
 #include <set>
 
@@ -6,11 +6,9 @@
 #include "engine/base/text.hpp"
 #include "studies/records/format.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 namespace {
 
-using report::BulletList, report::Language, report::Listing, report::Localiser, report::Page,
-    report::Section, report::Table, report::Text, report::Tone;
 using YamlPairs = std::vector<std::pair<std::string, std::string>>;
 
 std::string first_distinct_names(const Localiser& i18n, const std::vector<std::string>& names) {
@@ -114,4 +112,4 @@ Page outage_history_page(const OutageHistoryFit& fit, Language language) {
   return page;
 }
 
-}  // namespace nines::cli
+}  // namespace nines::report

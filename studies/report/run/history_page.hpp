@@ -4,7 +4,7 @@
 #include "studies/records/history/rates.hpp"
 #include "studies/report/page/page.hpp"
 
-namespace nines::cli {
+namespace nines::report {
 
 struct OutageHistoryFit {
   std::vector<std::string> file_names;
@@ -14,11 +14,11 @@ struct OutageHistoryFit {
   std::string failure_mode_path;                   ///< for the `--set` options
 };
 
-report::Page outage_history_page(const OutageHistoryFit& fit, report::Language language);
+Page outage_history_page(const OutageHistoryFit& fit, Language language);
 
 /// Says which records were joined or left out.
-report::BulletList record_notes_list(const report::Localiser& i18n, const history::Notes& notes);
+BulletList record_notes_list(const Localiser& i18n, const history::Notes& notes);
 /// Returns "common cause", "start not seen", "end not seen" or "".
-std::string outage_remark(const report::Localiser& i18n, const history::ObservedOutage& outage);
+std::string outage_remark(const Localiser& i18n, const history::ObservedOutage& outage);
 
-}  // namespace nines::cli
+}  // namespace nines::report
