@@ -428,9 +428,10 @@ struct BlockFlow {
 
 }  // namespace
 
-void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageControls* controls) {
+void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageControls* controls,
+                    double top) {
   int action_count = 0;
-  BlockFlow{painted, controls, &action_count, painted.width()}.add_page(page);
+  BlockFlow{painted, controls, &action_count, painted.width(), 0.0, top}.add_page(page);
 }
 
 QColor Theme::*tone_color(report::Tone tone) {

@@ -24,7 +24,8 @@ struct PageControls {
 /// `controls` is null for paper, where all sections are open and below one another, and commands
 /// take the place of buttons. `page` and `controls` must outlive `painted`. The buttons of actions
 /// are named "action-1", "action-2" and so on.
-void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageControls* controls);
+void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageControls* controls,
+                    double top = 0.0);
 
 QColor Theme::*tone_color(report::Tone tone);
 

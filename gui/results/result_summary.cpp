@@ -153,20 +153,6 @@ double add_other_unmet_lines(PaintedPage& page, double y,
   return add_labelled_lines(page, {0, y, page.width()}, lines, FontSize::large) + kSpacing;
 }
 
-void add_summary_lines(PaintedPage& page, double y, const report::RunSummaryText& summary) {
-  page.add_horizontal_rule({0, y}, page.width());
-  y = page.add_text(Results::tr("Details"), {FontSize::heading}, {0, y + 2 * kSpacing},
-                    page.width())
-          .bottom();
-  y = page.add_text(QStringLiteral("%1: %2, %3")
-                        .arg(to_qstring(summary.topology_name), to_qstring(summary.run_count_text),
-                             to_qstring(summary.modelled_events_text)),
-                    {FontSize::body, &Theme::muted_text}, {0, y}, page.width())
-          .bottom() +
-      kSpacing;
-  add_labelled_lines(page, {0, y, page.width()}, summary.lines, FontSize::large);
-}
-
 }  // namespace
 
 void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot,
@@ -206,8 +192,9 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
   y = add_sections(page, y + 12, sections, 3);
   if (!leads_with_incidents && has_incidents(snapshot))
     y = add_incident_section(page, {0, y, page.width()}, snapshot, play) + 3 * kSpacing;
-  if (const report::RunSummaryText* const summary = snapshot.summary())
-    add_summary_lines(page, y, *summary);
+  if (snapshot.summary() == nullptr) return;
+  page.add_horizontal_rule({0, y}, page.width());
+  lay_out_blocks(page, snapshot.summary()->page, nullptr, y + 2 * kSpacing);
 }
 
 void lay_out_result_blocks(PaintedPage& page, const DisplayedSimulationResult& snapshot,

@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/base/lists.hpp"
 #include "studies/report/page/renderers.hpp"
 
 namespace nines::test {
@@ -27,6 +28,26 @@ inline std::string visible_text_of_html(const std::string& html) {
     if (html.compare(at, 7, "<figure") == 0) at = html.find("</figure", at);
     text += html[at] == '<' ? ' ' : html[at];
     if (html[at] == '<') at = html.find('>', at);
+  }
+  return text;
+}
+
+/// Returns the lines of a page as "label: text", and the rows of its tables as "cell | cell".
+inline std::string unwrapped_text(const report::Section& section) {
+  std::string text;
+  for (const report::Block& block : section.blocks) {
+    if (const auto* const inner = std::get_if<report::Section>(&block))
+      text += unwrapped_text(*inner);
+    if (const auto* const table = std::get_if<report::Table>(&block)) {
+      for (const auto& row : table->rows)
+        text += join(row.cells, " | ", &report::Text::words) + "\n";
+    }
+    if (const auto* const lines = std::get_if<report::LabelledLines>(&block)) {
+      for (const auto& [label, words, actions] : *lines) {
+        text += fmt::format("{}: {}{}\n", label, words.words,
+                            join(actions, "", &report::Action::command));
+      }
+    }
   }
   return text;
 }

@@ -1,6 +1,6 @@
 // Review: measures what each candidate change of an imported configuration saves, and picks the few
 // that are worth making. Start here. change_trials.hpp simulates the changed topologies, and
-// report/review_text.hpp words the result.
+// report/review/review_page.hpp words the result.
 //
 // All figures are failed requests, expressed as the seconds of full outage a year that would fail
 // as many: the share of failed requests times a year.

@@ -205,12 +205,18 @@ std::string truncate_text(const std::string& text, std::size_t width) {
 }
 
 std::string wrap_text(const std::string& text, std::size_t width, const std::string& indent) {
+  constexpr std::size_t kMaxUnbrokenRemark = 26;
   std::string out;
   std::size_t used = 0;
   for (std::size_t begin = 0; begin < text.size();) {
     std::size_t end = std::min(text.find(' ', begin), text.size());
     if (text.compare(end, 2, " %") == 0)  // keep a percent sign with its number
       end = std::min(text.find(' ', end + 1), text.size());
+    // Keep a short remark in parentheses in one piece.
+    const std::size_t close = text[begin] == '(' ? text.find(')', begin) : std::string::npos;
+    if (close != std::string::npos && display_width(text.substr(begin, close - begin)) <
+                                          std::min(kMaxUnbrokenRemark, width - indent.size()))
+      end = std::max(end, std::min(text.find(' ', close), text.size()));
     const std::string word = text.substr(begin, end - begin);
     if (used > 0 && used + 1 + display_width(word) > width) {
       out += "\n" + indent;

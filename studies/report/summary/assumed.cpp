@@ -216,7 +216,7 @@ std::string assumed_text(const Localiser& i18n, const Assessment& estimates) {
   const double time_s = quoted.front()->typical_s;
   const std::string text =
       time_s > 0 && std::ranges::count(quoted, time_s, &Assumption::typical_s) == std::ssize(quoted)
-          ? i18n("{}. With a typical {}, {}", claims, i18n.duration(time_s), figures)
+          ? i18n("{}. With a typical delay of {}, {}", claims, i18n.duration(time_s), figures)
           : i18n("{}. With typical values, {}", claims, figures);
   const AssumptionList others(notable.begin() + std::ssize(quoted), notable.end());
   return others.empty() ? text : i18n("{}. Also, {}", text, claims_text(i18n, others));

@@ -236,10 +236,6 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
   // An import rests on defaults, which its reader has not chosen.
   if (!context.is_brief() || context.is_import()) append(caveats, input_quality_lines(context));
   page.add(to_labelled_lines(caveats)).add(next_step_lines(context));
-  summary.topology_name = page.title;
-  summary.modelled_events_text = describe_modelled_events(context);
-  for (const SummaryLines& lines : {verdict_lines(context), figure_lines(context), caveats})
-    append(summary.lines, lines);
   return summary;
 }
 

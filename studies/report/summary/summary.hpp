@@ -18,7 +18,6 @@ struct SummaryLine {
   std::string label;  ///< consecutive lines with the same label show it only once
   std::string text;
   Tone tone = Tone::plain;
-  bool starts_section = false;
   std::vector<Remedy> remedies = {};
 };
 using SummaryLines = std::vector<SummaryLine>;
@@ -29,9 +28,9 @@ struct RunSummaryText {
   SummaryLines downtime_caveats = {};  ///< the lines that must accompany the downtime figure
   std::string run_count_text = {};     ///< such as "10,000 simulated years"
   bool is_of_import = false;
-  std::string topology_name = {};
-  std::string modelled_events_text = {};
-  SummaryLines lines = {};  ///< the labelled lines of `page`
+};
+std::string modelled_events_text = {};
+SummaryLines lines = {};  ///< the labelled lines of `page`
 };
 
 /// Where a summary is read. Only in a terminal may it name commands, flags and keys of the file.

@@ -6,7 +6,6 @@
 #include <QProcess>
 #include <QRegularExpression>
 #include <QScrollBar>
-#include <QStandardPaths>
 
 #include "gui/charts/chart_view.hpp"
 #include "gui/pages/page_file.hpp"
@@ -152,7 +151,6 @@ TEST(PageOnPaper, IsAPdfOfA4SheetsWithText) {
   const qsizetype sheet_count = pdf.count("/MediaBox [0 0 595.000000 842.000000]");
   EXPECT_GT(sheet_count, 1);
   EXPECT_TRUE(pdf.contains("/ToUnicode") && !pdf.contains("/Subtype /Image"));
-  if (QStandardPaths::findExecutable("pdftotext").isEmpty()) return;
   QProcess reader;
   reader.start("pdftotext", {"-layout", folder.filePath("page.pdf"), "-"});
   ASSERT_TRUE(reader.waitForFinished(kHangTimeout_ms));

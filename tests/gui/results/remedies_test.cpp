@@ -12,6 +12,7 @@
 #include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"
 #include "tests/gui/run_settings.hpp"
+#include "tests/support/page_media.hpp"
 #include "topologies/document/library.hpp"
 
 namespace nines::gui::test::remedies_test {
@@ -174,7 +175,7 @@ QStringList texts_of_result(const LazilyCompiledTopology& topology, const Campai
   const report::RunSummaryText summary =
       report::make_summary(data, {.language = language, .medium = report::Medium::window});
   QStringList texts{to_qstring(report::make_headline(data, language, 0).sentence)};
-  for (const report::SummaryLine& line : summary.lines) texts << to_qstring(line.text);
+  texts << to_qstring(nines::test::unwrapped_text(summary.page)).split('\n');
   for (const report::KeyFigure& figure :
        report::make_key_figures(data, language, 0, report::RunState::finished)) {
     EXPECT_FALSE(figure.value.empty());

@@ -85,7 +85,8 @@ TEST(Assumed, AnRtoThatOnlyAnInstantFailoverMeetsIsNotShown) {
   const std::string yaml = pair_yaml(kInstantFailover, "rto: 1s");
   const CommandResult checked = run_on_topology("run", yaml, "--check");
   EXPECT_EQ(checked.exit_code, 1);
-  expect_text(checked, "Assumed       db fails over in no time. With a typical 36 s, downtime is");
+  expect_text(checked,
+              "Assumed       db fails over in no time. With a typical delay of 36 s, downtime is");
   expect_text(checked, "Set `detection` and `failover` on db (line 6)");
   expect_text(checked, "RTO 1.0 s     NOT SHOWN: it holds only if db fails over in no time");
   expect_text(checked, "--check: RTO 1.0 s: NOT SHOWN");

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "engine/base/lists.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/simulate.hpp"
 #include "studies/simulation/uncertainty/uncertainty.hpp"
@@ -18,24 +17,6 @@ namespace {
 
 using report::Language;
 using report::SummaryOptions;
-
-std::string text_of(const report::Section& section) {
-  std::string text;
-  for (const report::Block& block : section.blocks) {
-    if (const auto* const inner = std::get_if<report::Section>(&block)) text += text_of(*inner);
-    if (const auto* const table = std::get_if<report::Table>(&block)) {
-      for (const auto& row : table->rows)
-        text += join(row.cells, " | ", &report::Text::words) + "\n";
-    }
-    if (const auto* const lines = std::get_if<report::LabelledLines>(&block)) {
-      for (const auto& [label, words, actions] : *lines) {
-        text += fmt::format("{}: {}{}\n", label, words.words,
-                            join(actions, "", &report::Action::command));
-      }
-    }
-  }
-  return text;
-}
 
 /// Simulates a topology and samples its uncertain inputs, as `nines run` does.
 class SummarisedRun {
@@ -64,8 +45,9 @@ class SummarisedRun {
     return report::make_summary(data, options).page;
   }
 
-  /// Returns the summary without wrapping: lines as "label: text", and rows as "cell | cell".
-  std::string text(const SummaryOptions& options = {}) const { return text_of(page(options)); }
+  std::string text(const SummaryOptions& options = {}) const {
+    return unwrapped_text(page(options));
+  }
 
  private:
   LoadResult loaded_;
