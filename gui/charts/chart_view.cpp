@@ -30,8 +30,9 @@
 
 #include "gui/charts/svg_painting.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/painted_page.hpp"
 #include "gui/style/saved_file.hpp"
-#include "studies/report/charts/axis.hpp"
+#include "studies/report/charts/plot.hpp"
 #include "studies/report/charts/svg_chart.hpp"
 
 namespace nines::gui {
@@ -41,28 +42,22 @@ using report::AxisRange;
 using report::BandSeries;
 using report::BarSeries;
 using report::ChartAxis;
-using report::DotAndWhiskerSeries;
 using report::LineSeries;
-using report::ReferenceLine;
+using report::Plot;
 
 struct Charts {
   Q_DECLARE_TR_FUNCTIONS(Charts)
 };
 
 constexpr int kMaxTicks = 7;
-constexpr int kMaxBarThickness = 20;
 constexpr int kBarLabelWidth = 56;
 constexpr std::size_t kMaxPointsPerSeries = 2000;
 
 /// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.
 class BarsAndMarkersItem final : public QGraphicsObject {
  public:
-  BarsAndMarkersItem(QChart& chart, const Chart& data, const Theme& theme, QAbstractSeries* series)
-      : QGraphicsObject(&chart),
-        chart_(chart),
-        data_(data),
-        theme_(theme),
-        coordinate_mapping_series_(series) {
+  BarsAndMarkersItem(QChart& chart, const Chart& data, const Theme& theme)
+      : QGraphicsObject(&chart), chart_(chart), data_(data), theme_(theme) {
     setZValue(20);
     update_bounds();
     QObject::connect(&chart, &QChart::plotAreaChanged, this, [this] { update_bounds(); });
@@ -73,131 +68,67 @@ class BarsAndMarkersItem final : public QGraphicsObject {
 
   void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override {
     painter->save();
-    painter->setClipRect(chart_.plotArea().adjusted(-1, -1, 1, 1));
-    for (const report::HeatCell& cell : data_.cells) paint_cell(*painter, cell);
-    for (const BarSeries& bars : data_.bar_series) paint_bars(*painter, bars);
-    for (const ReferenceLine& line : data_.reference_lines) paint_reference_line(*painter, line);
-    for (const DotAndWhiskerSeries& dots : data_.dot_series) paint_dots(*painter, dots);
+    QFont font = painter->font();
+    font.setPixelSize(scaled_px(12));
+    font.setBold(true);
+    painter->setFont(font);
+    const auto text_width = [&](const std::string& text) {
+      return painter->fontMetrics().horizontalAdvance(to_qstring(text));
+    };
+    const QRectF area = chart_.plotArea();
+    const Plot plot(data_, {area.x(), area.y(), area.width(), area.height()}, ui_localiser(),
+                    {static_cast<double>(scaled_px(16)), text_width});
+    for (const auto& [box, heat] : plot.cells)
+      painter->fillRect(to_qrect(grown_by(box, -0.5)), color_of_heat(heat));
+    for (const auto& [box, color] : plot.bars) {
+      // The lightest colour needs a frame to stand out from the background.
+      painter->setPen(color == SeriesColor::low_share ? QPen(theme_.border) : QPen(Qt::NoPen));
+      painter->setBrush(theme_.color_of(color));
+      painter->drawRect(to_qrect(box));
+    }
+    for (const Box& line : plot.error_bars) paint_whisker(*painter, line, QPen(theme_.text, 1.4));
+    painter->setPen(QPen(theme_.text, 1.5, Qt::DashLine));
+    for (const Box& line : plot.reference_lines)
+      painter->drawLine(to_qrect(line).topLeft(), to_qrect(line).bottomRight());
+    for (const auto& [centre, whisker, color] : plot.dots) {
+      paint_whisker(*painter, whisker, QPen(theme_.color_of(color), 2.2));
+      painter->setBrush(theme_.color_of(color));
+      painter->drawEllipse(QPointF(centre.x, centre.y), 4, 4);
+    }
+    for (const Plot::Label& label : plot.value_labels) paint_label(*painter, label, plot);
+    for (const Plot::Label& label : plot.reference_labels) paint_label(*painter, label, plot);
     painter->restore();
   }
 
  private:
-  QPointF to_pixel(double x, double y) const {
-    return chart_.mapToPosition(
-        {to_linear_or_log_coordinate(data_.x, x), to_linear_or_log_coordinate(data_.y, y)},
-        coordinate_mapping_series_);
-  }
-
-  void paint_cell(QPainter& painter, const report::HeatCell& cell) const {
-    const QRectF box =
-        QRectF(to_pixel(cell.x - 0.5, cell.y - 0.5), to_pixel(cell.x + 0.5, cell.y + 0.5))
-            .normalized();
-    const std::size_t step = cell.heat < 0.5 ? 1 : 2;
+  QColor color_of_heat(double heat) const {
+    const std::size_t step = heat < 0.5 ? 1 : 2;
     const auto mixed = [&](float (QColor::*channel)() const) {
       return std::lerp((theme_.heat_scale[step].*channel)(),
                        (theme_.heat_scale[step + 1].*channel)(),
-                       static_cast<float>(2 * cell.heat + 1 - static_cast<double>(step)));
+                       static_cast<float>(2 * heat + 1 - static_cast<double>(step)));
     };
-    const QColor fill =
-        QColor::fromRgbF(mixed(&QColor::redF), mixed(&QColor::greenF), mixed(&QColor::blueF));
-    painter.fillRect(box.adjusted(0.5, 0.5, -0.5, -0.5), fill);
-    const QString label = to_qstring(cell.label);
-    if (box.height() < painter.fontMetrics().height() ||
-        box.width() < painter.fontMetrics().horizontalAdvance(label))
-      return;
-    painter.setPen(qGray(fill.rgb()) < 125 ? Qt::white : Qt::black);
-    painter.drawText(box, Qt::AlignCenter, label);
+    return QColor::fromRgbF(mixed(&QColor::redF), mixed(&QColor::greenF), mixed(&QColor::blueF));
   }
 
-  void paint_bars(QPainter& painter, const BarSeries& bars) const {
-    for (const BarSeries::Bar& bar : bars.bars) {
-      const QPointF a = bars.is_horizontal ? to_pixel(0, bar.from) : to_pixel(bar.from, 0);
-      const QPointF b =
-          bars.is_horizontal ? to_pixel(bar.value, bar.to) : to_pixel(bar.to, bar.value);
-      QRectF box = QRectF(a, b).normalized();
-      if (!bars.is_horizontal && box.width() > 6) box.adjust(1, 0, -1, 0);
-      const double excess = bars.is_horizontal ? box.height() - scaled_px(kMaxBarThickness) : 0.0;
-      if (excess > 0) box.adjust(0, excess / 2, 0, -excess / 2);
-      const SeriesColor color = bar.color.value_or(bars.color);
-      // The lightest colour needs a frame to stand out from the background.
-      painter.setPen(color == SeriesColor::low_share ? QPen(theme_.border) : QPen(Qt::NoPen));
-      painter.setBrush(theme_.color_of(color));
-      painter.drawRect(box);
-      const double middle = 0.5 * (bar.from + bar.to);
-      const auto pixel_at = [&](double value) {
-        return bars.is_horizontal ? to_pixel(value, middle) : to_pixel(middle, value);
-      };
-      if (bar.low && bar.high)
-        paint_error_bar(painter, pixel_at(*bar.low), pixel_at(*bar.high), theme_.text);
-      if (!bar.label.empty())
-        paint_bar_label(painter, pixel_at(bar.high.value_or(bar.value)), to_qstring(bar.label));
-    }
+  void paint_label(QPainter& painter, const Plot::Label& label, const Plot& plot) const {
+    const auto cell =
+        std::ranges::find(plot.cells, label.at, [](const Plot::Cell& c) { return c.box.centre(); });
+    painter.setPen(cell == plot.cells.end()                       ? theme_.text
+                   : qGray(color_of_heat(cell->heat).rgb()) < 125 ? QColor(Qt::white)
+                                                                  : QColor(Qt::black));
+    const QString text = to_qstring(label.text);
+    const double x = label.left(painter.fontMetrics().horizontalAdvance(text));
+    painter.drawText(QPointF(x, label.at.y + scaled_px(4)), text);
   }
 
-  void paint_bar_label(QPainter& painter, QPointF bar_end, const QString& label) const {
-    painter.save();
-    painter.setClipping(false);
-    set_label_font(painter);
-    painter.setPen(theme_.text);
-    painter.drawText(bar_end + QPointF(kSpacing, scaled_px(4)), label);
-    painter.restore();
-  }
-
-  static void set_label_font(QPainter& painter) {
-    QFont font = painter.font();
-    font.setPixelSize(scaled_px(12));
-    font.setBold(true);
-    painter.setFont(font);
-  }
-
-  void paint_error_bar(QPainter& painter, QPointF a, QPointF b, const QColor& color) const {
-    painter.setPen(QPen(color, 1.4));
-    painter.drawLine(a, b);
-    const bool is_horizontal = std::abs(a.y() - b.y()) < std::abs(a.x() - b.x());
-    const QPointF cap = is_horizontal ? QPointF(0, 4) : QPointF(4, 0);
-    painter.drawLine(a - cap, a + cap);
-    painter.drawLine(b - cap, b + cap);
-  }
-
-  void paint_reference_line(QPainter& painter, const ReferenceLine& line) const {
-    const QRectF plot = chart_.plotArea();
-    painter.setPen(QPen(theme_.text, 1.5, Qt::DashLine));
-    set_label_font(painter);
-    const QString name = to_qstring(line.name);
-    const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
-    if (line.is_vertical) {
-      const double x = to_pixel(line.axis_value, 0.0).x();
-      if (x > plot.right() + 1) return;
-      painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
-      const bool fits_on_right = x + width < plot.right();
-      painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + scaled_px(12)),
-                       name);
-    } else {
-      const double y = to_pixel(0.0, line.axis_value).y();
-      painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
-      painter.drawText(QPointF(plot.right() - width,
-                               y - 4 < plot.top() + scaled_px(10) ? y + scaled_px(14) : y - 4),
-                       name);
-    }
-  }
-
-  void paint_dots(QPainter& painter, const DotAndWhiskerSeries& dots) const {
-    const QColor color = theme_.color_of(dots.color);
-    const QRectF plot = chart_.plotArea();
-    for (const DotAndWhiskerSeries::Dot& dot : dots.dots) {
-      const auto pixel_x = [&](double v) {
-        if (!std::isfinite(v)) return v > 0 ? plot.right() : plot.left();
-        return std::clamp(to_pixel(v, dot.y).x(), plot.left() - 4, plot.right() + 4);
-      };
-      const double y = to_pixel(data_.x.is_logarithmic ? 1.0 : 0.0, dot.y).y();
-      painter.setPen(QPen(color, 2.2));
-      painter.drawLine(QPointF(pixel_x(dot.low), y), QPointF(pixel_x(dot.high), y));
-      painter.drawLine(QPointF(pixel_x(dot.low), y - 5), QPointF(pixel_x(dot.low), y + 5));
-      painter.drawLine(QPointF(pixel_x(dot.high), y - 5), QPointF(pixel_x(dot.high), y + 5));
-      painter.setBrush(color);
-      painter.setPen(Qt::NoPen);
-      painter.drawEllipse(QPointF(pixel_x(dot.value), y), 5, 5);
-    }
+  static void paint_whisker(QPainter& painter, const Box& line, const QPen& pen) {
+    painter.setPen(pen);
+    const QRectF ends = to_qrect(line);
+    const QPointF cap = line.height > 0 ? QPointF(4, 0) : QPointF(0, 4);
+    painter.drawLine(ends.topLeft(), ends.bottomRight());
+    for (const QPointF end : {ends.topLeft(), ends.bottomRight()})
+      painter.drawLine(end - cap, end + cap);
   }
 
   void update_bounds() {
@@ -209,7 +140,6 @@ class BarsAndMarkersItem final : public QGraphicsObject {
   QChart& chart_;
   const Chart& data_;
   Theme theme_;
-  QAbstractSeries* coordinate_mapping_series_;
   QRectF bounds_;
 };
 
@@ -357,7 +287,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
       marker->setVisible(!series->name().isEmpty());
   };
   for (const BandSeries& band : data.bands) attach(make_band_series(band, data, y_range, theme));
-  // An invisible series that `BarsAndMarkersItem` needs to map data values to pixels.
+  // Qt Charts needs a series to lay out the axes and to map values to pixels.
   auto* anchor_series = new QLineSeries;
   anchor_series->append(x_range.low, y_range.low);
   anchor_series->setPen(Qt::NoPen);
@@ -382,7 +312,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   chart.legend()->setVisible(named_count > 1);
   chart.legend()->setLabelColor(theme.text);
   chart.legend()->setAlignment(Qt::AlignBottom);
-  new BarsAndMarkersItem(chart, data, theme, anchor_series);
+  new BarsAndMarkersItem(chart, data, theme);
 }
 
 }  // namespace

@@ -54,12 +54,8 @@ report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& 
                              const PaintedPage::TextStyle& style) {
     const QString text = to_qstring(label.text);
     const double width = PaintedPage::text_width(text, style);
-    using Anchor = report::Plot::Anchor;
-    const double shift = label.anchor == Anchor::start    ? 0.0
-                         : label.anchor == Anchor::middle ? width / 2
-                                                          : width;
     page.add_text(text, style,
-                  {std::max(0.0, label.at.x - shift), label.at.y - line_height(style.size) / 2.0},
+                  {std::max(0.0, label.left(width)), label.at.y - line_height(style.size) / 2.0},
                   width + 1);
   };
   for (const auto& label : plot.tick_labels) add_label(label, kTickStyle);

@@ -140,7 +140,17 @@ std::vector<double> round_logarithmic_ticks(DisplayUnit unit, double low, double
                                kTickDay_s, 7 * kTickDay_s, 30 * kTickDay_s, kTickYear_s,
                                10 * kTickYear_s, 100 * kTickYear_s});
   }
-  std::erase_if(ticks, [&](double t) { return t < low * (1.0 - 1e-9) || t > high * (1.0 + 1e-9); });
+  const auto is_outside = [&](double t) {
+    return t < low * (1.0 - 1e-9) || t > high * (1.0 + 1e-9);
+  };
+  if (std::ssize(ticks) - std::ranges::count_if(ticks, is_outside) < 3) {
+    for (const double tick : std::vector(ticks)) {
+      ticks.push_back(2 * tick);
+      ticks.push_back((is_duration && tick >= 10 ? 3 : 5) * tick);
+    }
+    std::ranges::sort(ticks);
+  }
+  std::erase_if(ticks, is_outside);
   while (std::ssize(ticks) > std::max(1, max_count)) {
     std::vector<double> every_other;
     for (std::size_t i = 0; i < ticks.size(); i += 2) every_other.push_back(ticks[i]);

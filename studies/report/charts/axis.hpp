@@ -22,7 +22,8 @@ std::pair<AxisRange, AxisRange> compute_axis_ranges(const Chart& data);
 /// Returns at most `max_count` evenly spaced ticks from `low` to `high`. Their step is 1, 2 or 5
 /// times a power of ten, or a round duration such as 10 min or 6 h.
 std::vector<double> round_ticks(DisplayUnit unit, double low, double high, int max_count);
-/// Returns at most `max_count` ticks for a logarithmic axis: powers of ten, or round durations.
+/// Returns at most `max_count` ticks for a logarithmic axis: powers of ten, or round durations. A
+/// short axis also gets ticks between those.
 std::vector<double> round_logarithmic_ticks(DisplayUnit unit, double low, double high,
                                             int max_count);
 std::vector<double> compute_ticks(const ChartAxis& axis, AxisRange range, int max_count);

@@ -49,6 +49,8 @@ class Plot {
     std::string text;
     Point at;  ///< at half the height of the text
     Anchor anchor = Anchor::start;
+    /// Returns where the text begins if it has this width.
+    double left(double width) const { return at.x - width * static_cast<int>(anchor) / 2; }
   };
   Box area;
   std::vector<Box> grid_lines;

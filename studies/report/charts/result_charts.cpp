@@ -40,7 +40,7 @@ DisplayUnit display_unit(ComparedMeasure measure) {
 
 /// Returns evenly spaced values of a logarithmic axis, enough for a smooth curve.
 std::vector<double> logarithmic_steps(double low, double high) {
-  constexpr int kSteps = 120;
+  constexpr int kSteps = 200;
   std::vector<double> steps;
   for (int i = 0; i <= kSteps; ++i)
     steps.push_back(low * std::pow(high / low, static_cast<double>(i) / kSteps));
@@ -69,7 +69,7 @@ void add_exceedance_curve(const QuantileSketch& downtimes_s, double period_count
     high_s = std::max(high_s, 2 * objective.axis_value);
   }
   LineSeries& line = chart.lines.emplace_back();
-  line.name = chart.y.title;
+  line.name = chart.file_stem;
   BandSeries band;
   for (const double x_s : logarithmic_steps(low_s, high_s)) {
     const auto above = static_cast<double>(downtimes_s.count() - downtimes_s.count_at_most(x_s));
