@@ -21,11 +21,13 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
   init_icon_resources();
   const QImage mask(QStringLiteral(":/icons/%1.png").arg(name));
   if (mask.isNull()) return {};
-  pixmap = QPixmap::fromImage(mask.scaledToWidth(ratio * size, Qt::SmoothTransformation));
-  QPainter painter(&pixmap);
+  QImage icon = mask.scaledToWidth(ratio * size, Qt::SmoothTransformation)
+                    .convertToFormat(QImage::Format_ARGB32_Premultiplied);
+  QPainter painter(&icon);
   painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
-  painter.fillRect(pixmap.rect(), color);
+  painter.fillRect(icon.rect(), color);
   painter.end();
+  pixmap = QPixmap::fromImage(icon);
   pixmap.setDevicePixelRatio(ratio);
   QPixmapCache::insert(key, pixmap);
   return pixmap;
