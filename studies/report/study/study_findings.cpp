@@ -201,11 +201,14 @@ std::string factor_sentence(const StudyFinding& finding, const Study& study,
   if (first == bars.end()) return {};
   const TornadoBar& widest = *first;
   const double least_span = widest.high.difference.low - widest.low.difference.high;
-  bool has_rival = false;
   std::vector<std::string> factors;
+  std::vector<std::string> leaders;  // the widest, and those that may be as wide
+  bool are_leaders_clear = true;
   for (const TornadoBar& bar : bars) {
-    has_rival |= &bar != &widest && bar.high.difference.high - bar.low.difference.low >= least_span;
     if (has_effect(bar)) factors.push_back(bar.factor_name);
+    if (bar.high.difference.high - bar.low.difference.low < least_span) continue;
+    leaders.push_back(bar.factor_name);
+    are_leaders_clear = are_leaders_clear && has_effect(bar);
   }
   const DifferenceFormatter formatter(i18n, estimates.designs.front().estimates.rate_basis);
   std::vector<std::string> changes;
@@ -216,10 +219,10 @@ std::string factor_sentence(const StudyFinding& finding, const Study& study,
                                                widest.factor_name + " = " + level));
   }
   if (bars.size() == 1) return finding.title + ": " + join(changes, ", ") + ".";
-  return i18n(has_rival
-                  ? "{} depends on {}; which factor matters most is not clear. It changes by {}."
-                  : "{} changes most with the values tried for {}: {}.",
-              finding.title, has_rival ? i18n.join_names(factors) : widest.factor_name,
+  return i18n(are_leaders_clear
+                  ? "{} changes most with the values tried for {}: {}."
+                  : "{} depends on {}; which factor matters most is not clear. It changes by {}.",
+              finding.title, i18n.join_names(are_leaders_clear ? leaders : factors),
               join(changes, ", "));
 }
 
