@@ -50,7 +50,7 @@ struct Charts {
 };
 
 constexpr int kMaxTicks = 7;
-constexpr int kBarLabelWidth = 56;
+constexpr int kBarLabelWidth = 112;
 constexpr std::size_t kMaxPointsPerSeries = 2000;
 
 /// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.

@@ -96,7 +96,7 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
   const QString run_count =
       format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
-  const report::Chart chart = report::make_downtime_histogram_chart(
+  const report::Chart chart = report::make_downtime_exceedance_chart(
       snapshot.report(), ui_language(), snapshot.service_index);
   QString subtitle = is_yearly ? Results::tr("distribution over %1 simulated years").arg(run_count)
                                : Results::tr("distribution over %1 runs").arg(run_count);

@@ -205,7 +205,7 @@ TEST(ChartOutput, ScalesTheObjectiveLineToTheRunLength) {
   const report::RunReportData data{*loaded.topology, campaign, result.outcome, result.estimates};
   for (const Chart& chart :
        {make_convergence_chart(data, report::Language::english, 0, result.convergence[0]),
-        make_downtime_histogram_chart(data, report::Language::english, 0)}) {
+        make_downtime_exceedance_chart(data, report::Language::english, 0)}) {
     ASSERT_EQ(chart.reference_lines.size(), 1U) << chart.file_stem;
     EXPECT_NEAR(chart.reference_lines[0].axis_value, 0.1 * 86400.0, 1e-6) << chart.file_stem;
   }

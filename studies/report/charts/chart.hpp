@@ -1,7 +1,7 @@
 // A chart as plain data, without concrete colours or pixel positions.
 //
 // result_charts.hpp and study_charts.hpp build charts, and axis.hpp scales them. plot.hpp lays one
-// out for svg_chart.hpp or a painted page of the GUI; gui/charts draws one with Qt Charts.
+// out for svg_chart.hpp and for gui/charts, which draws its axes and curves with Qt Charts.
 #pragma once
 
 #include <optional>
@@ -41,7 +41,7 @@ struct ChartAxis {
   std::optional<double> max = {};
   /// If not empty, labels for the positions 0, 1, 2, …
   std::vector<std::string> categories = {};
-  std::string overflow_label = {};  ///< if not empty, the last bar also holds all larger values
+};  ///< if not empty, the last bar also holds all larger values
 };
 
 struct LineSeries {
@@ -124,7 +124,7 @@ struct Chart {
   std::vector<LineSeries> lines;
   std::vector<DotAndWhiskerSeries> dot_series;
   std::vector<ReferenceLine> reference_lines;
-  std::vector<HeatCell> cells = {};  ///< drawn only by gui/charts
+  std::vector<HeatCell> cells = {};
   bool empty() const;
 };
 

@@ -151,8 +151,8 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
   return chart;
 }
 
-Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
-                                    std::size_t service) {
+Chart make_downtime_exceedance_chart(const RunReportData& report, Language language,
+                                     std::size_t service) {
   constexpr std::uint64_t kMinPeriodsWithDowntime = 10;
   const Localiser i18n(language);
   const auto& services = report.estimates.services;
@@ -355,7 +355,7 @@ std::vector<Chart> make_result_charts(const Topology& topology, const CampaignRe
     return make_breakdown_chart(report, language, service, kind);
   };
   std::vector<Chart> charts{
-      breakdown_chart(Breakdown::causes), make_downtime_histogram_chart(report, language, service),
+      breakdown_chart(Breakdown::causes), make_downtime_exceedance_chart(report, language, service),
       breakdown_chart(Breakdown::trigger), make_outage_duration_chart(report, language, service)};
   if (!s.years.empty())
     charts.insert(charts.begin() + 1, make_years_chart(report, language, service));

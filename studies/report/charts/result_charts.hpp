@@ -18,8 +18,8 @@ Chart make_convergence_chart(const RunReportData& report, Language language, std
                              const std::vector<ConvergencePoint>& points);
 /// Charts the share of years, runs or SLO windows with more downtime than x, and what the SLO
 /// allows.
-Chart make_downtime_histogram_chart(const RunReportData& report, Language language,
-                                    std::size_t service);
+Chart make_downtime_exceedance_chart(const RunReportData& report, Language language,
+                                     std::size_t service);
 Chart make_outage_duration_chart(const RunReportData& report, Language language,
                                  std::size_t service);
 /// The chart is empty unless the years of a run differ.

@@ -5,14 +5,73 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/charts/svg_chart.hpp"
+#include "studies/report/charts/plot.hpp"
+#include "studies/report/format/markup.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
 namespace {
 
+constexpr double kChartWidth = 284.0;  // in the units of the SVG; 75 mm on paper
+constexpr const char* kChosenColour = "#0b5573";
+constexpr const char* kOtherColour = "#8b959d";
+constexpr const char* kMissedObjectiveColour = "#b4451c";
 constexpr double kPanelOffsetX = 146.0;  // horizontal offset between the panels of two designs
 constexpr std::array kYearOutcomeColours{"#c9d6dc", "#5f93a8", kMissedObjectiveColour};
+
+std::string chart_label_svg(Point at, const std::string& html, const char* anchor = "start",
+                            const char* css_class = "") {
+  return svg_text(at, html, fmt::format(R"(text-anchor="{}" class="{}")", anchor, css_class));
+}
+
+std::string svg_fill_attribute(const char* colour) { return fmt::format(R"(fill="{}")", colour); }
+
+/// Estimates the width of a label, with some room for wider fonts.
+double chart_text_width(const std::string& html) { return 5.7 * displayed_width(html); }
+
+/// Escapes plain text, and shortens it with an ellipsis if it is wider than `max_width`.
+std::string chart_text_within(const std::string& text, double max_width) {
+  std::string html = escape_html(text);
+  for (std::size_t length = std::min<std::size_t>(character_count(text), 80);
+       length > 1 && chart_text_width(html) > max_width; --length)
+    html = escape_html(truncate_text(text, length));
+  return html;
+}
+
+Plot lay_out_svg_plot(const Chart& chart, const Box& area, const Localiser& i18n) {
+  const auto width = [](const std::string& text) { return chart_text_width(escape_html(text)); };
+  return {chart, area, i18n, {.line_height = 12, .text_width = width}};
+}
+
+std::string printed_axes_svg(const Plot& plot, const Chart& chart) {
+  std::string svg;
+  const auto draw_lines = [&](const std::vector<Box>& lines, double width, const char* colour) {
+    for (const Box& line : lines) {
+      svg += svg_rect(
+          {line.x - width / 2, line.y - width / 2, line.width + width, line.height + width},
+          svg_fill_attribute(colour));
+    }
+  };
+  const auto draw_labels = [&](const std::vector<Plot::Label>& labels, const char* css_class) {
+    constexpr std::array kAnchors{"start", "middle", "end"};  // by `Plot::Anchor`
+    for (const auto& [text, at, anchor] : labels) {
+      svg += chart_label_svg({at.x, at.y + 3.5}, escape_html(text),
+                             kAnchors.at(static_cast<std::size_t>(anchor)), css_class);
+    }
+  };
+  draw_lines(plot.grid_lines, 0.4, "#cdd4d9");
+  draw_lines(plot.axis_lines, 0.8, "#1b2228");
+  draw_lines(plot.reference_lines, 1.0, kMissedObjectiveColour);
+  draw_labels(plot.tick_labels, "soft");
+  draw_labels(plot.reference_labels, "miss");
+  const Box& area = plot.area;
+  draw_labels(
+      {{capitalise(chart.y.title), {area.x, area.y - 12.5}},
+       {capitalise(chart.x.title), {area.right(), area.bottom() + 23.5}, Plot::Anchor::end}},
+      "soft");
+  return svg;
+}
 
 /// Returns the best design and the runner-up, stopping at the first that has no yearly forecast.
 std::vector<const CandidateDesign*> best_and_runner_up_with_forecasts(
@@ -125,7 +184,7 @@ std::string spending_vs_downtime_svg(const PurchaseReportFormatter& p,
     const double width = chart_text_width(chart.reference_lines.front().name);
     placer.reserve({kArea.right() - width, line.y - 14, width, 15});
   }
-  svg += plot_svg(plot, chart);
+  svg += printed_axes_svg(plot, chart);
   // The best design is the first in the list, and must be on top.
   for (auto design = designs.rbegin(); design != designs.rend(); ++design) {
     svg += design_marker_svg(p, **design, point_of(*design), *chart.y.max);

@@ -44,7 +44,7 @@ std::vector<Chart> distribution_charts(const PurchaseReportFormatter& p,
                                        const RunReportContent& content, std::size_t service) {
   const RunReportData& report = content.report;
   std::vector<Chart> charts{make_years_chart(report, p.language, service),
-                            make_downtime_histogram_chart(report, p.language, service),
+                            make_downtime_exceedance_chart(report, p.language, service),
                             make_outage_duration_chart(report, p.language, service)};
   // The history may cover only the first service.
   if (service >= content.convergence.size()) service = 0;

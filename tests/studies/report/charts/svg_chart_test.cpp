@@ -76,7 +76,7 @@ Chart downtime_chart_of_server(const std::string& mttf) {
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 64'000;
   const CampaignResult result = simulate(*loaded.topology, campaign);
-  return make_downtime_histogram_chart(
+  return make_downtime_exceedance_chart(
       {*loaded.topology, campaign, result.outcome, result.estimates}, Language::english, 0);
 }
 
