@@ -41,7 +41,6 @@ struct ChartAxis {
   std::optional<double> max = {};
   /// If not empty, labels for the positions 0, 1, 2, …
   std::vector<std::string> categories = {};
-};  ///< if not empty, the last bar also holds all larger values
 };
 
 struct LineSeries {
