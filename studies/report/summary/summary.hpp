@@ -29,9 +29,6 @@ struct RunSummaryText {
   std::string run_count_text = {};     ///< such as "10,000 simulated years"
   bool is_of_import = false;
 };
-std::string modelled_events_text = {};
-SummaryLines lines = {};  ///< the labelled lines of `page`
-};
 
 /// Where a summary is read. Only in a terminal may it name commands, flags and keys of the file.
 enum class Medium : unsigned char { terminal, window };
