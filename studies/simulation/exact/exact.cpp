@@ -312,6 +312,7 @@ std::optional<ExactSolution> solve_if_quick(const Topology& topology, const Syst
     return std::nullopt;
   ExactSolverOptions request;
   request.horizon_s = horizon_s;
+  request.wants_only_quick_means = true;
   request.max_states = request.max_single_chain_states = kMaxStates;
   request.interchangeable_sets = find_interchangeable_components(topology, system);
   try {

@@ -27,6 +27,8 @@ struct ExactSolverOptions {
   /// Try without lumping first, and use that result if the chain is small.
   bool avoid_lumping_if_small = false;
   std::optional<double> horizon_s;  ///< if set, also compute metrics from time 0 to this time
+  /// Over the horizon, compute only the means, and those only if that takes no noticeable time.
+  bool wants_only_quick_means = false;
   /// If set, also compute the probability of meeting this availability over the horizon.
   std::optional<double> availability_objective = {};
   std::vector<double> time_points_s;  ///< times at which to compute unavailability

@@ -347,6 +347,11 @@ class SingleChainSolver {
   /// Computes the metrics at the requested time points and over the horizon.
   void compute_transient_metrics(ExactSolution& solution) const {
     TransientOptions options;
+    if (request_.wants_only_quick_means) {
+      options = {.max_states_for_matrix_squaring = 200,
+                 .max_states_for_laplace_inversion = 0,
+                 .max_uniformisation_work = 3e7};
+    }
     options.interrupted = request_.interrupted;
     const auto solve_until = [&](const MarkovChain& ctmc, double t_s, const std::string& stage) {
       options.on_progress = [&](double fraction_done) {
@@ -387,7 +392,7 @@ class SingleChainSolver {
             masked_sum(first_passage.probability, complement_mask(down));
         solution.services[s].horizon = horizon;
       }
-      compute_horizon_distributions(solution);
+      if (!request_.wants_only_quick_means) compute_horizon_distributions(solution);
     } catch (const TransientTooExpensive& error) {
       solution.omitted_metric_notes.push_back(
           fmt::format("time-dependent results (--at, --horizon): {}", error.what()));
