@@ -10,6 +10,7 @@
 #include <QButtonGroup>
 #include <QComboBox>
 #include <QStackedWidget>
+#include <QTableWidget>
 
 #include "gui/charts/chart_grid.hpp"
 #include "gui/results/exact_view.hpp"

@@ -17,7 +17,7 @@ std::string outage_end_reason_text(const Localiser& i18n, SelfRecoveringOutage::
   return i18n(kEndPhrases.at(static_cast<std::size_t>(ended_by)));
 }
 
-/// Returns "30 writes a year; db loses some 2 times a year", or another form for rare losses.
+/// Returns "db loses 15 writes 2 times a year (on average 30 writes a year)".
 std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& basis,
                              const ServiceDataLoss& loss, const std::string& groups) {
   const double incidents = loss.write_loss_events_per_year->value;
@@ -27,8 +27,6 @@ std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& b
   const std::string amount = per_period_text(
       i18n, basis,
       i18n("{} writes", format_two_significant_digits(loss.lost_writes_per_year->value)));
-  if (incidents >= 0.95 && !(loss.profile && loss.profile->rare))
-    return i18n("{}; {} loses some {}", amount, groups, frequency);
   // The mean of rare losses says little, so it comes last.
   if (!loss.profile) return i18n("{} loses writes {} (on average {})", groups, frequency, amount);
   std::string sizes = loss_class_text(i18n, basis, loss.profile->typical);
