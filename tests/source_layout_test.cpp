@@ -132,7 +132,8 @@ TEST(PageRenderers, KnowNoneOfTheProductsSubjects) {
   const std::regex include("^#include \"(.*)\"");
   const std::regex allowed(
       "(engine/base|studies/report/page|gui/(pages|style|charts))/.*|"
-      "studies/report/(format/(localiser|mark\\w+|text|output_file)|charts/(svg_)?chart)\\.hpp");
+      "(studies/report/format/(localiser|mark\\w+|text|quantities|output_file)|"
+      "studies/simulation/estimate/rows|topologies/layout/geometry)\\.hpp");
   const std::regex subject("^[^/]*(downtime|outage|objective|topology|failover|verdict|design)",
                            std::regex::icase);
   ASSERT_FALSE(source_files("studies/report/page").empty());

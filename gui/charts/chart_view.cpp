@@ -32,8 +32,8 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/painted_page.hpp"
 #include "gui/style/saved_file.hpp"
-#include "studies/report/charts/plot.hpp"
-#include "studies/report/charts/svg_chart.hpp"
+#include "studies/report/page/plot.hpp"
+#include "studies/report/page/svg_chart.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,7 +6,7 @@
 #include <QString>
 
 #include "gui/style/theme.hpp"
-#include "studies/report/charts/chart.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines::gui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/style/painted_page.hpp"
-#include "studies/report/charts/plot.hpp"
+#include "studies/report/page/plot.hpp"
 
 namespace nines::gui {
 

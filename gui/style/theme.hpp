@@ -10,7 +10,7 @@
 #include <QFont>
 #include <QPalette>
 
-#include "studies/report/charts/chart.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines {
 enum class ComponentStatus : unsigned char;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/report/charts/chart.hpp"
+#include "studies/report/page/chart.hpp"
 #include "studies/report/summary/breakdown.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "studies/simulation/run/run_result.hpp"

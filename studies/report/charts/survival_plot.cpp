@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "studies/report/charts/svg_chart.hpp"
+#include "studies/report/page/svg_chart.hpp"
 
 namespace nines::report {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "studies/planning/plan/stored_results.hpp"
-#include "studies/report/charts/chart.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines::report {
 

@@ -102,7 +102,9 @@ std::string built_in_category_text(const Localiser& i18n, const CauseCategory& c
 std::string capitalise_unless_element_name(const std::string& text, const Topology& topology,
                                            Language language) {
   const std::string first_word = text.substr(0, text.find_first_of(" ,:("));
-  const auto is_named = [&](const auto& entry) { return entry.declared_name() == first_word; };
+  const auto is_named = [&](const auto& entry) {
+    return strip_failure_domain_prefix(entry.declared_name()) == first_word;
+  };
   const bool is_name = std::ranges::any_of(topology.components, is_named) ||
                        std::ranges::any_of(topology.groups, is_named);
   return is_name || language == Language::korean ? text : capitalise(text);

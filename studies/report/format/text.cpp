@@ -212,11 +212,17 @@ std::string wrap_text(const std::string& text, std::size_t width, const std::str
     std::size_t end = std::min(text.find(' ', begin), text.size());
     if (text.compare(end, 2, " %") == 0)  // keep a percent sign with its number
       end = std::min(text.find(' ', end + 1), text.size());
-    // Keep a short remark in parentheses in one piece.
-    const std::size_t close = text[begin] == '(' ? text.find(')', begin) : std::string::npos;
-    if (close != std::string::npos && display_width(text.substr(begin, close - begin)) <
-                                          std::min(kMaxUnbrokenRemark, width - indent.size()))
-      end = std::max(end, std::min(text.find(' ', close), text.size()));
+    // Keep code, which users copy, and a short remark in parentheses in one piece if they fit.
+    const bool is_code = text[begin] == '`';
+    const std::size_t close = is_code || text[begin] == '('
+                                  ? text.find(is_code ? '`' : ')', begin + 1)
+                                  : std::string::npos;
+    if (close != std::string::npos) {
+      const std::size_t piece_end = std::max(end, std::min(text.find(' ', close), text.size()));
+      const std::size_t piece_width = display_width(text.substr(begin, piece_end - begin));
+      if (piece_width + indent.size() <= width && (is_code || piece_width <= kMaxUnbrokenRemark))
+        end = piece_end;
+    }
     const std::string word = text.substr(begin, end - begin);
     if (used > 0 && used + 1 + display_width(word) > width) {
       out += "\n" + indent;

@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
-#include "studies/report/charts/chart.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines::report {
 

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/charts/svg_chart.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/page/renderers.hpp"
+#include "studies/report/page/svg_chart.hpp"
 
 namespace nines::report {
 namespace {
@@ -46,7 +46,8 @@ th { color: var(--faint); font-weight: 600; font-size: 13px; vertical-align: bot
 .bar { width: 22%; } .bar div { height: 12px; margin-top: 5px; background: var(--accent); }
 .beside { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(320px, 100%), 1fr));
   gap: 0 32px; }
-figure { margin: 16px 0; max-width: 720px; } figure svg { display: block; width: 100%; height: auto; }
+figure { margin: 16px 0; max-width: 720px; }
+figure svg { display: block; width: 100%; height: auto; }
 figcaption { font-weight: 600; } figcaption small { display: block; font-weight: 400; }
 code, pre { font: 13px/1.45 Consolas, Menlo, "DejaVu Sans Mono", monospace; }
 pre { background: var(--surface); margin: 4px 0; padding: 6px 10px; overflow-x: auto; }
@@ -62,7 +63,8 @@ details { margin: 10px 0; } summary { cursor: pointer; color: var(--accent); }
 // Adds to the style sheet of the printed reports.
 constexpr const char* kPaperCss = R"(
 .sheet .page { --ground: #fff; --surface: #f3f4f6; --text: var(--ink); --faint: var(--soft);
-  --line: var(--rule); --accent: var(--pick); --good: #00695c; --warning: #6e4a00; --bad: var(--miss); }
+  --line: var(--rule); --accent: var(--pick); --good: #00695c; --warning: #6e4a00;
+  --bad: var(--miss); }
 .sheet .page h3 { font-size: 9.5pt; margin: 3mm 0 0; break-after: avoid; }
 .sheet .page :is(p, ul, dl) { font-size: 8.5pt; line-height: 12pt; margin: 1.5mm 0; }
 .sheet .page :is(h2, h3) + .faint { margin: 0; break-after: avoid; }
@@ -72,11 +74,14 @@ constexpr const char* kPaperCss = R"(
 .page .faint { color: var(--faint); } .page .warning { color: var(--warning); }
 .page .bad { color: var(--bad); font-weight: 600; } .page .strong { font-weight: 700; }
 .sheet .page .right { text-align: right; } .sheet .page td.right { white-space: nowrap; }
-.page .bar { width: 22%; } .page .bar div { height: 2.6mm; margin-top: .7mm; background: var(--accent); }
+.page .bar { width: 22%; }
+.page .bar div { height: 2.6mm; margin-top: .7mm; background: var(--accent); }
 .page .figures { display: flex; gap: 8mm; font-weight: 700; }
-.page .beside { display: grid; grid-template-columns: repeat(auto-fill, minmax(75mm, 1fr)); gap: 0 10mm; }
+.page .beside { display: grid; grid-template-columns: repeat(auto-fill, minmax(75mm, 1fr));
+  gap: 0 10mm; }
 .sheet .page figure { max-width: none; } .sheet .page figure svg { max-height: 170mm; }
-@media screen and (prefers-color-scheme: dark) { .sheet .page figure > svg:first-child { background: #1b222a; } }
+@media screen and (prefers-color-scheme: dark) {
+  .sheet .page figure > svg:first-child { background: #1b222a; } }
 )";
 
 std::string inline_html(const Text& text) {

@@ -5,9 +5,9 @@
 #include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/charts/plot.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/page/plot.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {

@@ -2,6 +2,7 @@
 #include <QDialog>
 #include <QPlainTextEdit>
 
+#include "gui/pages/page_view.hpp"
 #include "gui/style/formatting.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
@@ -305,11 +306,10 @@ TEST_F(LessonUi, ExactResultOfTwoOutOfThreeGivesEachPairAThirdOfTheDowntime) {
   window().files().open_as_unsaved_copy(
       to_qstring(nines::test::source_path("studies/lessons/designs/two-of-three.yaml")));
   window().results_page().solve_markov_chain();
-  const auto* table = window().findChild<QTableWidget*>("exact");
-  ASSERT_TRUE(wait_for([&] { return table->rowCount() > 0; }));
-  EXPECT_EQ(table->findItems("99.9702 %", Qt::MatchExactly).size(), 1);
-  EXPECT_EQ(table->findItems("0.000298", Qt::MatchExactly).size(), 1);
-  EXPECT_EQ(table->findItems("33.33 %", Qt::MatchExactly).size(), 3);
+  const auto* view = window().findChild<PageView*>("exact");
+  ASSERT_TRUE(wait_for([&] { return view->accessibleDescription().contains("99.970200 %"); }));
+  EXPECT_TRUE(view->accessibleDescription().contains("0.000298"));
+  EXPECT_EQ(view->accessibleDescription().count("33.33 %"), 3);
 }
 
 }  // namespace

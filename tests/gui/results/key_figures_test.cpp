@@ -88,7 +88,7 @@ TEST_F(KeyFigures, WarnOfInstantFailoverOnlyIfAGroupHasIt) {
 TEST_F(KeyFigures, AreFollowedOnlyByTheBlocksThatALessonNames) {
   page().show_only_blocks({"failure_modes", "incident_phases", "yearly_downtime"});
   simulate_text(one_server_yaml("server"));
-  for (const char* text : {"Lost writes", "Hardware failures (server): ", "Yearly downtime"})
+  for (const char* text : {"Lost writes", "server hardware failure: ", "Yearly downtime"})
     EXPECT_FALSE(summary_texts().filter(text).isEmpty()) << text;
   for (const char* text : {"Downtime by incident phase", "Causes of downtime", "Details"})
     EXPECT_FALSE(summary_texts().contains(text)) << text;
@@ -132,7 +132,7 @@ services: {events: {from: users, through: [a, b, c]}}
 
 TEST_F(ResultCharts, DoNotTakeAComponentNamedWorkForMaintenance) {
   simulate_text(one_server_yaml("work"), 64);
-  EXPECT_EQ(chart_named("blame").y.categories.at(0), "Hardware failures (work)");
+  EXPECT_EQ(chart_named("blame").y.categories.at(0), "work hardware failure");
   const auto label = [](const Cause& cause) {
     const std::string key = "blame:" + key_of(cause);
     return to_utf8(measure_label(key, {{key, {cause}}}));

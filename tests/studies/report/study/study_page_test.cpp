@@ -20,7 +20,8 @@ class StudyPage : public testing::Test {
     std::ofstream(folder_ / "one.yaml") << R"(nines: 1
 components:
   users: {kind: client}
-  app: {kind: node, capacity: 100/s, failures: {crash: {mttf: 30d, mttr: 1h}, disk: {mttf: 1y, mttr: 1h}}}
+  app: {kind: node, capacity: 100/s,
+        failures: {crash: {mttf: 30d, mttr: 1h}, disk: {mttf: 1y, mttr: 1h}}}
 groups: {web: {policy: active_active, members: app}}
 services: {shop: {from: users, through: web, workload: {reads: 10/s}}}
 objectives: {availability: 99.8 %}

@@ -114,7 +114,7 @@ TEST_F(HtmlReport, RunCommandNeedsNoOtherProgramAndMatchesItsJson) {
       regex_captures(run_result.output, "\"outages_per_year\": \\{\\s*\"value\": ([0-9.]+)");
   ASSERT_EQ(value.size(), 1u);
   const std::string rounded = value.begin()->substr(0, 4);
-  EXPECT_NE(html.find("<td class=\"n\">" + rounded), std::string::npos) << rounded;
+  EXPECT_NE(html.find("<td class=\"right\"><span>" + rounded), std::string::npos) << rounded;
 }
 
 TEST_F(HtmlReport, SOFTWARE_RendersAndPrintsInChromium) {

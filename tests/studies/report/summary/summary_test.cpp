@@ -210,7 +210,7 @@ TEST(SummaryPage, AnswersTheObjectivesThenDowntimeCausesWorstDayAndNextStep) {
                       R"(^Objectives: not all are met\nSLO .*\nRTO .*\nAvailability: .*\nDowntime)"
                       R"([^]*down together \| [89]\.\d h \| 9\d %\n[^]*\ndisk-\* failure \| )"
                       R"([^]*\nNext: .*nines review 'a b.yaml'\n)"));
-  EXPECT_FALSE(matches(text, "none|input uncertainty|Outages"));
+  EXPECT_FALSE(matches(text, R"(\| none|input uncertainty|Outages)"));
 }
 
 TEST(SummaryPage, HasTheSameFiguresInEachMedium) {

@@ -110,7 +110,7 @@ TEST_F(StudyCaveats, NameTheAssumptionsAndPrecisionOnceInEveryOutput) {
 
 TEST_F(StudyCaveats, GiveTheTypicalFiguresAndStrictVerdictsFromTheStore) {
   const std::string text = run_study("precision: 30 %\n").stdout_text;
-  EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "a typical 36 s")) << text;
+  EXPECT_TRUE(mentions(text, "NOT SHOWN") && mentions(text, "a typical delay of 36")) << text;
   const auto design = json_of(run_nines_cli("study export " + store_)).at("designs").at(0);
   EXPECT_FALSE(design.contains("assumptions_not_checked"));
   EXPECT_EQ(design.at("verdicts").at("availability"), "not_shown");

@@ -145,7 +145,7 @@ class Case(unittest.TestCase):
 
     def causes_line(self, text, *arguments):
         summary = self.nines("run", [text], *arguments)
-        return " ".join(re.search(r"^Causes(.*(\n .*)*)", summary, re.M)[1].split())
+        return " ".join(re.search(r"^Cause  .*\n((.+\n)*)", summary, re.M)[1].split())
 
     def assert_near(self, figure, right, share=0.03):
         value = figure["value"] if isinstance(figure, dict) else figure

@@ -1,4 +1,4 @@
-#include "studies/report/charts/svg_chart.hpp"
+#include "studies/report/page/svg_chart.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/charts/plot.hpp"
 #include "studies/report/format/markup.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/page/plot.hpp"
 
 namespace nines::report {
 

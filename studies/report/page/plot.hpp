@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/report/charts/axis.hpp"
+#include "studies/report/page/axis.hpp"
 #include "topologies/layout/geometry.hpp"
 
 namespace nines::report {

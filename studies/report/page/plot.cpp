@@ -1,4 +1,4 @@
-#include "studies/report/charts/plot.hpp"
+#include "studies/report/page/plot.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,13 +1,13 @@
 // Tests that charts of every kind become SVG whose parts lie where their data says.
-#include "studies/report/charts/svg_chart.hpp"
+#include "studies/report/page/svg_chart.hpp"
 
 #include <cmath>
 #include <regex>
 
 #include <gtest/gtest.h>
 
-#include "studies/report/charts/plot.hpp"
 #include "studies/report/charts/result_charts.hpp"
+#include "studies/report/page/plot.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/simulate.hpp"
 #include "topologies/loading/load.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "studies/report/charts/chart.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines::report {
 

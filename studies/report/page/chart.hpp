@@ -1,7 +1,7 @@
 // A chart as plain data, without concrete colours or pixel positions.
 //
-// result_charts.hpp and study_charts.hpp build charts, and axis.hpp scales them. plot.hpp lays one
-// out for svg_chart.hpp and for gui/charts, which draws its axes and curves with Qt Charts.
+// The folder report/charts builds charts, and axis.hpp scales them. plot.hpp lays one out for
+// svg_chart.hpp and for gui/charts, which draws its axes and curves with Qt Charts.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "studies/report/charts/chart.hpp"
+#include "studies/report/page/chart.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "studies/report/charts/axis.hpp"
+#include "studies/report/page/axis.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "studies/report/charts/chart.hpp"
 #include "studies/report/format/localiser.hpp"
+#include "studies/report/page/chart.hpp"
 
 namespace nines::report {
 

@@ -1,5 +1,5 @@
 // Tests the ticks of axes, and the layout that the SVG charts and the painted charts share.
-#include "studies/report/charts/plot.hpp"
+#include "studies/report/page/plot.hpp"
 
 #include <regex>
 
