@@ -152,9 +152,10 @@ Chart make_pareto_chart(const StudyEstimates& estimates, Language language) {
   for (const auto& [cost, e] : points) {
     const bool is_on_front = front.dots.empty() || to_x(e.value) < front.dots.back().value;
     if (is_on_front) line.points.insert(line.points.begin(), {to_x(e.value), cost});
-    if (is_on_front || others.dots.size() < kMaxChartedDesigns)
+    if (is_on_front || others.dots.size() < kMaxChartedDesigns) {
       (is_on_front ? front : others)
           .dots.push_back({cost, to_x(e.value), to_x(e.low), to_x(e.high)});
+    }
   }
   chart.lines = {std::move(line)};
   chart.dot_series = {std::move(others), std::move(front)};

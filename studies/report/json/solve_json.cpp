@@ -201,9 +201,10 @@ std::string format_solution_csv(const SolutionWithInputs& result, bool as_datafr
     if (result.with_doubled_phases != nullptr)
       flatten(result.with_doubled_phases->services[s], "with_twice_the_phases_");
   }
-  for (const ExactGroup& g : result.exact.groups)
+  for (const ExactGroup& g : result.exact.groups) {
     flatten_metrics(json_object([&](JsonFields json) { add_solved_group(json, g); }), g.name, "",
                     metrics);
+  }
   append(metrics, verdict_rows(result.assessment()));
   std::vector<Row> rows;
   for (const NamedEstimate& metric : metrics) {

@@ -260,9 +260,10 @@ std::string comparison_json(const Comparison& comparison,
     const std::size_t i = designs.size();
     designs.push_back({design.name, {}, &design, i < origins.size() ? &origins[i] : nullptr});
   }
-  for (const SkippedInvalidDesign& design : skipped)
+  for (const SkippedInvalidDesign& design : skipped) {
     designs.insert(designs.begin() + static_cast<std::ptrdiff_t>(design.index),
                    {design.name, design.reason});
+  }
   return json_text([&](JsonFields json) {
     add_comparison(json, campaign, designs, was_stopped_early(comparison) ? stopped_by : "");
   });

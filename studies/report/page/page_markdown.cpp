@@ -37,7 +37,7 @@ struct MarkdownRenderer {
       parts.push_back(std::visit(MarkdownRenderer{level + (section.title.empty() ? 0 : 1)}, block));
     }
     std::erase(parts, "");
-    const std::string body = join(parts, "\n");
+    std::string body = join(parts, "\n");
     if (section.title.empty()) return body;
     if (section.placement == Section::Placement::folded) {
       // After a blank line, the title is Markdown again.

@@ -175,7 +175,8 @@ class TerminalRenderer {
       rows.resize(std::max(rows.size(), parts.size()));
       for (const auto& [line, part] : std::views::zip(rows, parts)) {
         const std::size_t spare = width - std::min(width, display_width(part));
-        line = pad_right(line, start + (column.align == Table::Align::right ? spare : 0)) + part;
+        line = pad_right(line, start + (column.align == Table::Align::right ? spare : 0));
+        line += part;
       }
       start += width + 2;
     }

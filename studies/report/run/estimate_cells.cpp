@@ -64,9 +64,10 @@ EstimateCells estimate_cells(const Localiser& i18n, const Estimate& e, Measure::
   EstimateCells cells;
   if (!(e.value > 0)) {
     cells.value = i18n("none seen");
-    if (e.high > 0 && !says_nothing)
+    if (e.high > 0 && !says_nothing) {
       cells.interval =
           i18n("less than {}", estimate_cells(i18n, with_two_digits(e.high), kind).value);
+    }
   } else if (kind == Measure::Kind::time || kind == Measure::Kind::time_per_year) {
     cells = duration_cells(i18n, e);
   } else {

@@ -37,9 +37,10 @@ Listing yaml_listing(const YamlPairs& pairs) {
 std::string limit_of_records(const Localiser& i18n, const history::OutageHistory& seen) {
   if (seen.kind == history::RecordKind::pods)
     return i18n("restart counts give no repair time, and miss the pods that were replaced");
-  if (seen.kind == history::RecordKind::samples)
+  if (seen.kind == history::RecordKind::samples) {
     return i18n("outages shorter than the step of {} can be missed",
                 format_fitted_time(seen.step_s));
+  }
   return i18n("the time until an incident was opened is not part of the repair time");
 }
 

@@ -61,7 +61,7 @@ class SolutionWriter {
       if (!s.parent_service) services.push_back(&s);
     }
     std::ranges::stable_sort(services, std::greater<>(), &ExactService::unavailability);
-    const std::string text =
+    std::string text =
         join(first_n(services, kMaxServices), "; ", [&](const auto* s) { return answer_for(*s); });
     if (services.size() <= kMaxServices) return text;
     return text + i18n_(" (the worst {} of {} services)", kMaxServices, services.size());
@@ -249,9 +249,10 @@ class SolutionWriter {
       if (!add_mean(table, *measure, estimate.value)) continue;
       std::vector<std::string> parts;
       for (const auto& [name, share] : by_component) {
-        if (share.value > 0)
+        if (share.value > 0) {
           parts.push_back(strip_failure_domain_prefix(name) + " " +
                           format_value(i18n_, share.value, DisplayUnit::percent));
+        }
       }
       if (!parts.empty()) table.rows.back().cells[1].note = i18n_.join_names(parts);
     }

@@ -175,9 +175,8 @@ std::string same_topology_sentence(const Localiser& i18n, const DesignOrigin& ba
   const ImportSummary summary = design.summary.value_or(ImportSummary{});
   std::vector<std::string> not_read;
   for (const Message& item : summary.not_read) not_read.push_back(i18n(item));
-  const std::string sentence =
-      i18n("No change to simulate: {} and {} give the same topology.",
-           markdown_code_span(baseline.name), markdown_code_span(design.name));
+  std::string sentence = i18n("No change to simulate: {} and {} give the same topology.",
+                              markdown_code_span(baseline.name), markdown_code_span(design.name));
   if (not_read.empty()) return sentence;
   return sentence + " " + i18n("Not read") + ": " + join(shortened_list(i18n, not_read, 2), "; ");
 }

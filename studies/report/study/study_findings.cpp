@@ -153,9 +153,10 @@ std::string where_in_study(const std::vector<std::size_t>& designs, const Study&
   };
   const auto selected =
       std::ranges::count_if(std::views::iota(0UZ, study.designs.size()), is_selected);
-  if (shared.empty() || shared.size() > 2 || selected != std::ssize(designs))
+  if (shared.empty() || shared.size() > 2 || selected != std::ssize(designs)) {
     return i18n(designs.size() == 1 ? "in design {}" : "in designs {}",
                 design_numbers_text(i18n, designs));
+  }
   return i18n.in_context("level")("with {}", join(shared, ", ", [&](std::size_t f) {
                                     return study.factors[f].display_name() + " = " +
                                            study.factors[f].levels[*levels[f]].display_name();

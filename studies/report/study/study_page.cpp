@@ -331,9 +331,10 @@ class StudyPageBuilder {
     for (const auto& [title, text] : {std::pair(i18n_("Study file"), texts.study_text),
                                       {i18n_("Topology file"), texts.topology_text},
                                       {i18n_("Parts catalogue"), texts.catalogue_text},
-                                      {i18n_("Table of designs"), texts.table_text}})
+                                      {i18n_("Table of designs"), texts.table_text}}) {
       section.add(
           Section{.title = title, .placement = Section::Placement::folded}.add(Listing{text}));
+    }
     return section;
   }
 

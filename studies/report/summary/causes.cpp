@@ -156,7 +156,7 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
     const std::string name = display_name_of(context.report.topology, component);
     const auto label_for = [&](const std::string& subject) {
       if (names_work) return i18n("{} ({})", mode, trigger.subject);
-      if (!is_component_failure) return mode;
+      if (!is_component_failure) return std::string(mode);
       if (!is_noun) return i18n("{} ({})", mode, subject);
       return subject == name ? failure_of_mode_text(i18n, name, cause.category.name)
                              : i18n.in_context("cause")("{0} of {1}", mode, subject);

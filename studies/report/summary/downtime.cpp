@@ -368,9 +368,10 @@ Table services_table(const SummaryContext& context) {
   if (context.top_level_services.size() == 1) return table;
   for (const ServiceEstimates* const s : listed_services(context))
     table.rows.push_back(service_row(context, *s));
-  if (const std::size_t unlisted = context.top_level_services.size() - table.rows.size())
+  if (const std::size_t unlisted = context.top_level_services.size() - table.rows.size()) {
     table.rows.push_back(
         {{i18n("and {} more", unlisted), "", "", "", i18n("none is down longer")}});
+  }
   return table;
 }
 

@@ -86,9 +86,10 @@ std::string incident_outage_text(const Localiser& i18n, const Incident& row) {
     const std::string time = typical_and_bad_text(i18n, row.outage_s);
     return row.guests_down > 0 ? time + ", " + guest_count_text(i18n, row.guests_down) : time;
   }
-  if (row.may_be_partial && row.downtime_per_year_s > 0)
+  if (row.may_be_partial && row.downtime_per_year_s > 0) {
     return i18n("{} (partial outage)",
                 i18n.rough_duration(row.downtime_per_year_s / row.per_year.value));
+  }
   if (row.outages_per_year > 0) {
     return i18n("usually none ({} in {} of cases)",
                 i18n.rough_duration(row.downtime_per_year_s / row.outages_per_year),

@@ -49,10 +49,9 @@ TEST(ExactPages, HaveTheSameFiguresAsMarkdownAndInKorean) {
        {"spof patched-in-turn --paths", "spof spof-moved",
         "solve active-standby --memoryless --at 1h", "solve one-server --phase-type 4",
         "solve two-and-two --memoryless --horizon 1d"}) {
-    for (const std::string language : {"en", "ko"}) {
-      const std::string text = run_nines_cli(command + " --language " + language).stdout_text;
-      const std::string markdown =
-          run_nines_cli(command + " --markdown --language " + language).stdout_text;
+    for (const char* const language : {" --language en", " --language ko"}) {
+      const std::string text = run_nines_cli(command + language).stdout_text;
+      const std::string markdown = run_nines_cli(command + language + " --markdown").stdout_text;
       EXPECT_TRUE(markdown.starts_with("### ")) << command;
       EXPECT_EQ(figures_and_verdicts(markdown), figures_and_verdicts(text)) << command;
       EXPECT_EQ(text.contains(" the "), language == "en") << text;
