@@ -21,12 +21,11 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
   init_icon_resources();
   const QImage mask(QStringLiteral(":/icons/%1.png").arg(name));
   if (mask.isNull()) return {};
-  QImage icon = mask.scaledToWidth(ratio * size, Qt::SmoothTransformation)
-                    .convertToFormat(QImage::Format_ARGB32_Premultiplied);
-  QPainter painter(&icon);
-  painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
-  painter.fillRect(icon.rect(), color);
-  painter.end();
+  const QImage alpha = mask.scaledToWidth(ratio * size, Qt::SmoothTransformation);
+  // Tinting with a painter's SourceIn leaves channels above the alpha, which overflow when drawn.
+  QImage icon(alpha.size(), QImage::Format_ARGB32_Premultiplied);
+  icon.fill(color);
+  icon.setAlphaChannel(alpha.convertToFormat(QImage::Format_Alpha8));
   pixmap = QPixmap::fromImage(icon);
   pixmap.setDevicePixelRatio(ratio);
   QPixmapCache::insert(key, pixmap);
