@@ -116,7 +116,7 @@ expect(run_slo_job("pull_request", slower), False, [COMPARE], "is worse in downt
 expect(run_slo_job("pull_request", much_slower, "2" * 40), True, [COMPARE, OBJECTIVES], "Check failed")
 expect(run_slo_job("push", shop, "2" * 40), False, [])
 
-expect(run_chart_job("tag: 1.4.0", "tag: 1.5.0"), False, [], "nines")
+expect(run_chart_job("tag: 1.4.0", "tag: 1.5.0"), False, [], "No change to simulate")
 expect(run_chart_job("webReplicas: 2", "webReplicas: 1"), False, [COMPARE], "`replicas` 2 → 1")
 
 # With an archive, nothing is compiled, even for a commit that is not in the cache.

@@ -10,6 +10,7 @@
 #include "tests/gui/menu.hpp"
 #include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
+#include "tests/support/page_media.hpp"
 #include "tests/support/paths.hpp"
 
 namespace nines::gui::test::meeting_test {
@@ -227,23 +228,18 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
     nines.start(to_qstring(nines::test::nines_executable_path()), {"run", QString(name) + ".yaml"});
     ASSERT_TRUE(nines.waitForFinished(kHangTimeout_ms));
-    // The window has buttons instead of the YAML to write, and more room for caveats and incidents.
-    const QStringList lines =
-        unwrap_summary(nines.readAllStandardOutput())
-            .remove(QRegularExpression("\nIf  .*(\n\\S.*  +(none|.*of writes|for good.*|rarely))+|"
-                                       "\n +Set `.*|\nTo accept.*|\nNot modelled.*"))
-            .split('\n', Qt::SkipEmptyParts);
-    QStringList expected;
-    for (const QString& line : lines) expected << line.split("  ", Qt::SkipEmptyParts);
-    for (QString& piece : expected) piece = piece.trimmed();
-    const QStringList& summary_texts =
-        window().results_page().painted_summary().screen_reader_texts();
-    EXPECT_GE(lines.size(), 6);
-    qsizetype position = summary_texts.indexOf("Details");
-    for (const QString& piece : expected) {
-      position = summary_texts.indexOf(piece, position + 1);
-      ASSERT_GE(position, 0) << to_utf8(piece) << "\n" << to_utf8(summary_texts.join('\n'));
-    }
+    // The window has buttons instead of the YAML and the commands, and room for more lines.
+    const QString printed = unwrap_summary(nines.readAllStandardOutput())
+                                .remove(QRegularExpression("\n +Set `.*|\nNext[\\s\\S]*"));
+    const QStringList& texts = window().results_page().painted_summary().screen_reader_texts();
+    const qsizetype title = texts.lastIndexOf(name);
+    ASSERT_GE(title, 0) << to_utf8(texts.join('\n'));
+    const QString shown = texts.mid(title).join('\n');
+    const auto expected = nines::test::figures_and_verdicts(to_utf8(printed));
+    EXPECT_GE(expected.size(), 15U);
+    EXPECT_TRUE(std::ranges::includes(nines::test::figures_and_verdicts(to_utf8(shown)), expected))
+        << to_utf8(printed) << "\n"
+        << to_utf8(shown);
   }
 }
 

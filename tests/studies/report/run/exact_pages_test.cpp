@@ -54,7 +54,7 @@ TEST(ExactPages, HaveTheSameFiguresAsMarkdownAndInKorean) {
       const std::string markdown = run_nines_cli(command + language + " --markdown").stdout_text;
       EXPECT_TRUE(markdown.starts_with("### ")) << command;
       EXPECT_EQ(figures_and_verdicts(markdown), figures_and_verdicts(text)) << command;
-      EXPECT_EQ(text.contains(" the "), language == "en") << text;
+      EXPECT_EQ(text.contains(" the "), std::string_view(language).ends_with("en")) << text;
     }
   }
 }

@@ -279,7 +279,8 @@ objectives: {{{objectives}}}
         done = self.nines("plan", texts=[text])
         self.assertEqual(done.returncode, 1)
         self.assertIn("db fails over in no time", done.stdout)
-        self.assertIn("`detection: perfect, failover: 0s` in groups.db", done.stdout)
+        self.assertIn("`detection: perfect, failover: 0s` in groups.db",
+                      " ".join(done.stdout.split()))
         self.assertEqual(list(self.folder.glob("*chosen*")), [])
 
     def test_does_not_double_a_supply_that_is_a_plain_component(self):

@@ -145,7 +145,10 @@ class Case(unittest.TestCase):
 
     def causes_line(self, text, *arguments):
         summary = self.nines("run", [text], *arguments)
-        return " ".join(re.search(r"^Cause  .*\n((.+\n)*)", summary, re.M)[1].split())
+        table = re.search(r"^Cause  .*\n((.+\n)*)", summary, re.M)[1]
+        # A long cause continues in the next line, below its figures.
+        table = re.sub(r"^(.*?)(  .* %.*)\n([^%\n]+)$", r"\1 \3\2", table, flags=re.M)
+        return " ".join(table.split())
 
     def assert_near(self, figure, right, share=0.03):
         value = figure["value"] if isinstance(figure, dict) else figure
