@@ -128,7 +128,7 @@ TEST(Interruption, CLOCK_CompareReportsTheFinishedRuns) {
   EXPECT_FALSE(json.at("designs").at(1).at("differences").empty());
   const CommandResult limited = run_nines_cli(compare + " --time-limit 3s");
   EXPECT_EQ(limited.exit_code, 4);
-  EXPECT_NE(limited.stdout_text.find("interrupted: partial result"), std::string::npos)
+  EXPECT_NE(limited.stdout_text.find("interrupted: this is a partial result"), std::string::npos)
       << limited.stdout_text;
 }
 
