@@ -351,7 +351,7 @@ if(NINES_GUI)
   # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
     gui.LessonUi gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
-    gui.ConfigurationReview
+    gui.ConfigurationReview gui.LiveFigures gui.Comparing
     PROPERTIES LABELS "gui;unsanitized" COST 100)
   add_label(slow gui.DesignReview gui.Keyboard gui.LessonCitations gui.PurchasePlanning
     gui.PurchaseWalkthrough gui.Rendering gui.UnderX)

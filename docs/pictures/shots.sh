@@ -6,7 +6,7 @@ cmake --build build/release --target nines nines_screenshots
 all=$(mktemp -d)
 trap 'rm -r "$all"' EXIT
 build/release/tests/nines_screenshots "$all" en-light-1366-100 ko-dark-1366-100
-for screen in start design company replication results shares comparison plan studies review playback lesson exercise; do
+for screen in start design live company replication results shares comparison plan studies review playback lesson exercise; do
   cp "$all/$screen-en-light-1366-100.png" "docs/pictures/gui/$screen-en.png"
   cp "$all/$screen-ko-dark-1366-100.png" "docs/pictures/gui/$screen-ko.png"
 done

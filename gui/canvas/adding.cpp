@@ -14,6 +14,7 @@
 #include "topologies/editing/operations/default_settings.hpp"
 #include "topologies/editing/operations/hosting_edits.hpp"
 #include "topologies/editing/operations/redundancy.hpp"
+#include "topologies/editing/operations/relation_choices.hpp"
 
 namespace nines::gui {
 namespace {
@@ -123,7 +124,13 @@ QString CanvasView::add_group_template(const QString& template_name,
     const Topology new_topology = parse_topology(edit);
     if (names.empty()) return false;
     // Hosts and storage come without a group, and network devices can go into several cables.
-    if (new_topology.groups.size() == old_topology.groups.size()) return true;
+    if (new_topology.groups.size() == old_topology.groups.size()) {
+      const bool has_one_usual_place = QStringList{"cache", "cdn", "dns"}.contains(template_name);
+      const RelationChoices places = has_one_usual_place && document_.validated_topology()
+                                         ? list_places_for(new_topology, names.front())
+                                         : RelationChoices();
+      return places.empty() || add_relation(edit, places.front());
+    }
     if (is_device_group(new_topology, new_topology.groups.back()))
       return add_default_failover_settings(edit, new_topology.groups.back().declared_name());
     std::string next_group;

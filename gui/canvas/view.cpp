@@ -13,6 +13,7 @@
 #include "gui/style/formatting.hpp"
 #include "topologies/editing/operations/clipboard.hpp"
 #include "topologies/editing/operations/editable_document.hpp"
+#include "topologies/editing/operations/relation_choices.hpp"
 
 namespace nines::gui {
 namespace {
@@ -510,9 +511,21 @@ void CanvasView::dropEvent(QDropEvent* event) {
   if (!scene_.is_table_layout()) stop_auto_fit();
   const QPoint position = event->position().toPoint();
   const DropTarget target = drop_target_at(position, {});
-  const bool is_added = !add_palette_entry_to_design(kind, mapToScene(position)).isEmpty();
+  const bool is_on_arrow =
+      target.link.empty() &&
+      std::ranges::any_of(items(QRect(position - QPoint(12, 12), QSize(24, 24))),
+                          [](const QGraphicsItem* item) {
+                            return qgraphicsitem_cast<const EdgeItem*>(item) != nullptr;
+                          });
+  const QString added = add_palette_entry_to_design(kind, mapToScene(position));
   setFocus();
-  if (is_added) relate_to_drop_target(selected_names(), target, position);
+  if (added.isEmpty()) return;
+  if (!is_on_arrow || document_.validated_topology()) {
+    relate_to_drop_target(selected_names(), target, position);
+    return;
+  }
+  relation_picker_.offer(list_places_for(document_.displayed_topology(), to_utf8(added)), *this,
+                         viewport()->mapToGlobal(position));
 }
 
 }  // namespace nines::gui

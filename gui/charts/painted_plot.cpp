@@ -36,8 +36,11 @@ report::Plot add_plot(PaintedPage& page, const report::Chart& chart, const Box& 
           color.setAlphaF(0.22F);
           painter.fillPath(path_along(band.points), color);
         }
-        for (const report::Plot::Curve& curve : curves)
-          painter.strokePath(path_along(curve.points), QPen(theme.color_of(curve.color), 2));
+        for (const report::Plot::Curve& curve : curves) {
+          painter.strokePath(
+              path_along(curve.points),
+              QPen(theme.color_of(curve.color), 2, curve.is_dashed ? Qt::DotLine : Qt::SolidLine));
+        }
       });
   for (const Box& line : plot.axis_lines)
     page.add_filled_rect(to_qrect(line).adjusted(-0.5, 0, 0.5, 1), theme.border);

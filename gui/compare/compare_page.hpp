@@ -1,98 +1,88 @@
-// The Compare page: simulates several designs with common random numbers and shows the differences.
+// The Compare page: one design before and one after, and what each version gained and cost.
 //
-// comparison_summary.hpp lays out the page's summary; what_if_menu.hpp offers alternatives to add.
+// Start here. comparison_view.hpp words the differences; what_if_menu.hpp offers alternatives.
 #pragma once
 
-#include <QButtonGroup>
-#include <QSpinBox>
-#include <QStackedWidget>
-#include <QTableWidget>
+#include <optional>
+#include <string>
+#include <vector>
 
-#include "gui/charts/chart_grid.hpp"
-#include "gui/document/document.hpp"
+#include "gui/compare/comparison_view.hpp"
 #include "gui/style/painted_page.hpp"
 #include "gui/style/retranslator.hpp"
-#include "gui/style/style.hpp"
-#include "gui/work/task.hpp"
 
 namespace nines::gui {
 
-class ComparePage final : public QWidget {
-  Q_OBJECT
- public:
-  explicit ComparePage(Document& document, QWidget* parent = nullptr);
+/// A version of the open design, or an alternative to it.
+struct DesignChoice {
+  TranslatableText name;
+  LazilyCompiledTopologyPtr topology;
+  std::string yaml = {};  ///< empty if the user cannot keep it in place of the open design
+  int id = 0;             ///< that of the version, or negative
+  bool is_from_file = false;
+};
 
-  /// Adds a design. The first design is the baseline of the comparison. The user can keep the
-  /// design, in place of the open one, only if it has a `yaml` text.
-  void add_design(const QString& name, LazilyCompiledTopologyPtr topology, std::string yaml = {});
-  void add_design_from_file(const QString& path);
-  void add_current_design();
-  /// Adds `alternative`, with the open design as the baseline, and starts the comparison.
-  void compare_with_what_if_design(const TranslatableText& name, const LoadResult& alternative);
-  void clear();
-  /// Saves and clears the list of designs during a lesson; `restore_designs` brings it back.
-  void stash_designs();
-  void restore_designs();
+class ComparePage final : public PaintedPageView {
+  Q_OBJECT
+
+ public:
+  ComparePage(Document& document, History& history, Estimator& estimator);
+
+  /// Compares a version with the current one; nullopt stands for the first.
+  void compare_with_version(std::optional<int> version_id);
+  /// Shows `alternative` as After, and the open design as Before. An edit discards it, because to
+  /// keep it would undo that edit.
+  void compare_with(DesignChoice alternative);
+  void compare_with_file(const QString& path);
+  /// Compares two designs that are not the open one, as a lesson does.
+  void compare_pair(DesignChoice before, DesignChoice after);
+
   void set_controls_visible(bool visible);
-  const PaintedPage& painted_summary() const { return summary_view_->page(); }
-  void set_run_count(int runs) { run_count_box_->setValue(runs); }
-  void start_comparison();
-  bool is_running() const { return comparison_task_.is_running(); }
-  const Comparison* comparison() const { return comparison_.get(); }
-  std::vector<Chart> charts() const;
+  /// Returns null until both designs have figures.
+  const Comparison* comparison() const { return comparison_ ? &*comparison_ : nullptr; }
+  report::Page report_page() const;
 
  Q_SIGNALS:
   void status_message(const QString& text);
+  /// Emitted when the figures of both designs are complete.
   void finished();
 
  protected:
-  void changeEvent(QEvent* event) override;
   void showEvent(QShowEvent* event) override;
+  void hideEvent(QHideEvent* event) override;
+  void changeEvent(QEvent* event) override;
 
  private:
-  struct DesignEntry {
-    QString name;
-    LazilyCompiledTopologyPtr topology;
-    std::string yaml;                         ///< empty if the design cannot be kept
-    int id = 0;                               ///< stays the same when the list is reordered
-    bool is_what_if = false;                  ///< added by `compare_with_what_if_design`
-    TranslatableText translatable_name = {};  ///< empty once the user renames the design
+  struct Side {
+    std::optional<int> chosen_id = {};  ///< nullopt: the first design, or the current one
+    DesignChoice design = {};           ///< without a topology if there are no designs
+    DesignFiguresPtr figures = {};
+    std::shared_ptr<Diagram> diagram = {};
   };
-  QWidget* make_toolbar();
-  void fill_add_menu(QMenu& menu);
-  void fill_remove_menu(QMenu& menu);
-  /// Adds the files and starts comparing. A lone file is compared with the open design.
-  void add_files_and_compare(const QStringList& paths);
-  void remove_design(std::size_t index);
-  /// Replaces the open design with `design` in one undo step. The file name stays.
-  void keep_design(const DesignEntry& design);
-  void update_summary();
-  void update_charts_and_differences_table();
-  void update_design_list();
-  void rename_design(int row, const QString& name);
-  ComparedDesign* find_result(const DesignEntry& design) const;
-  /// Returns a note on the services that a design lacks; empty if all can be compared.
-  QString comparability_note() const;
+
+  std::vector<DesignChoice> list_designs() const;
+  int add_alternative(DesignChoice alternative);
+  void update_designs();
+  void update_figures();
+  void update_text();
+  void lay_out(PaintedPage& page);
+  double add_heading(PaintedPage& page);
+  double add_side(PaintedPage& page, Side& side, const QRectF& box);
+  void show_menu_below(const char* button_name, QMenu* menu);
+  void offer_designs(Side& side, const char* button_name);
+  void offer_additions();
+  void keep(const DesignChoice& design);
 
   Document& document_;
-  BackgroundTask comparison_task_;
-  Retranslator retranslator_;
-  std::vector<DesignEntry> designs_;
-  std::vector<DesignEntry> last_compared_designs_;  ///< in the order of `comparison_->designs`
-  std::shared_ptr<Comparison> comparison_;
-  std::vector<DesignEntry> stashed_designs_;
-  int next_design_id_ = 0;
-  QString progress_text_;
-
-  QButtonGroup view_buttons_;
-  QWidget* toolbar_;
-  QSpinBox* run_count_box_ = nullptr;
-  QPushButton* start_button_ = nullptr;
-  QStackedWidget* view_stack_;
-  PaintedPageView* summary_view_;
-  QTableWidget* designs_table_;
-  ChartGrid* chart_grid_;
-  QTableWidget* differences_table_;
+  History& history_;
+  Estimator& estimator_;
+  std::vector<DesignChoice> alternatives_;
+  Side before_;
+  Side after_;
+  std::optional<Comparison> comparison_;
+  ComparisonText text_;
+  report::Table history_table_;
+  bool has_controls_ = true;
 };
 
 }  // namespace nines::gui

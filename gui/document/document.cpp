@@ -9,7 +9,6 @@
 #include <QUndoCommand>
 
 #include "topologies/editing/operations/editable_document.hpp"
-#include "topologies/editing/operations/redundancy.hpp"
 
 namespace nines::gui {
 namespace {
@@ -219,17 +218,6 @@ void Document::replace_text(const QString& description, const std::string& yaml)
   remove_carriage_returns(new_text);
   if (new_text != text())
     undo_stack_.push(new TextEditCommand(*this, description, text(), new_text, {}));
-}
-
-QString Document::make_redundant(const QString& name) {
-  std::string clone;
-  const bool is_changed = apply_edit(
-      tr("Make %1 redundant").arg(QString::fromStdString(strip_domain_prefix(name.toStdString()))),
-      [&](EditableDocument& edit) {
-        clone = nines::make_redundant(edit, name.toStdString(), load_result_.data_files);
-        return true;
-      });
-  return is_changed ? QString::fromStdString(clone) : QString();
 }
 
 void Document::set_text_from_editor(const std::string& typed_text) {

@@ -71,9 +71,6 @@ class Document final : public QObject {
                   const QString& merge_key = {});
   /// Replaces the whole design with `yaml`, as one undo command.
   void replace_text(const QString& description, const std::string& yaml);
-  /// Doubles a component, link or domain ("domain:rack-a") as one undo command; see redundancy.hpp.
-  /// Returns the new element's name, or "" if a second one would not remove the weak point.
-  QString make_redundant(const QString& name);
   /// Replaces the text with the text editor's contents, as an undo command.
   void set_text_from_editor(const std::string& text);
   /// The clock that decides whether two edits are close enough in time to merge. Tests replace it.

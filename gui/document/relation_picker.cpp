@@ -38,11 +38,13 @@ QString RelationPicker::describe(const RelationEdit& relation) {
     case RelationEdit::Kind::cable:
       return tr("Cable %1 to %2").arg(from, to);
     case RelationEdit::Kind::calls:
-      return tr("Let %1 call %2").arg(from, to);
+      return tr("Let %1 send requests to %2").arg(from, to);
+    case RelationEdit::Kind::serves:
+      return tr("Add a separate service, in which %1 call %2").arg(from, to);
     case RelationEdit::Kind::precedes:
       return tr("Send requests through %1 before %2").arg(from, to);
     case RelationEdit::Kind::needs:
-      return tr("Let %1 need %2").arg(from, to);
+      return tr("Let %1 fail whenever %2 is down").arg(from, to);
     case RelationEdit::Kind::runs_on:
       return tr("Run %1 on %2").arg(from, to);
     case RelationEdit::Kind::keeps_data_on:
@@ -70,6 +72,8 @@ QMenu* RelationPicker::make_menu(const RelationChoices& choices, QWidget& parent
                           kMaxTrialsTimesComponents;
   auto* const menu = new QMenu(&parent);
   menu->setAttribute(Qt::WA_DeleteOnClose);
+  constexpr qsizetype kLikelyChoices = 6;
+  QMenu* target = menu;
   std::set<std::string> outcomes;
   Message first_refusal;
   for (const RelationEdit& choice : choices) {
@@ -78,7 +82,9 @@ QMenu* RelationPicker::make_menu(const RelationChoices& choices, QWidget& parent
       if (first_refusal.empty()) first_refusal = trial.reason;
       if (!trial.text || !outcomes.insert(*trial.text).second) continue;
     }
-    menu->addAction(describe(choice).replace("&", "&&"), this, [this, choice] { add(choice); });
+    if (target == menu && menu->actions().size() == kLikelyChoices)
+      target = menu->addMenu(tr("More"));
+    target->addAction(describe(choice).replace("&", "&&"), this, [this, choice] { add(choice); });
   }
   if (menu->isEmpty()) report_refusal(first_refusal);
   return menu;

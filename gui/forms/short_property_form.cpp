@@ -440,6 +440,8 @@ void ShortPropertyForm::add_component_rows(std::size_t c, const YamlEntryLocatio
     add_value_row({location.section, location.key, "capacity"}, component.source.get(),
                   tr("e.g. 250/s"));
   }
+  if (component.source->is_explicit("ride_through"))
+    add_value_row({location.section, location.key, "ride_through"}, component.source.get(), {});
   add_failure_rows(component, {location.section, location.key});
   add_price_rows(component, location);
   if (!is_single) return;

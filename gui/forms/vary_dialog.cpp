@@ -16,8 +16,11 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/searchable_list.hpp"
 #include "gui/style/style.hpp"
+#include "studies/sweeps/definition/perturbation.hpp"
 #include "studies/sweeps/design_cache.hpp"
+#include "topologies/editing/changes/tiers.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
@@ -52,6 +55,16 @@ LevelRange suggested_range(const std::string& text) {
           5, true};
 }
 
+/// Suggests the sizes from the fewest that can work to a few more than there are.
+LevelRange suggested_sizes(const LoadResult& design, const std::string& group) {
+  const std::vector<Tier> tiers = find_tiers(*design.topology);
+  const Tier& tier = *std::ranges::find(tiers, group, &Tier::name);
+  const std::size_t size = tier.members.size();
+  const std::size_t fewest = std::max(tier.needs_majority() ? 1 : std::min(size, tier.needed),
+                                      size - std::min(size - 1, 3UZ));
+  return {std::to_string(fewest), std::to_string(size + 3), size + 4 - fewest, false};
+}
+
 std::string levels_yaml(const std::string& text, const LevelRange& range) {
   std::string problem, hint;
   if (is_distribution_text(text) && parse_number(range.from).value) {
@@ -76,10 +89,15 @@ LoadedStudy make_sweep(const LoadResult& design, const VariedValue& value,
   texts.topology_text = design.source.text();
   texts.data_files = design.data_files;
   texts.study_text = fmt::format(
-      "nines-study: 1\ntitle: {}\ntopology: {}\nfactors:\n  {}:\n    path: [{}]\n    {}\n",
+      "nines-study: 1\ntitle: {}\ntopology: {}\nfactors:\n  {}:\n    {}\n    {}\n",
       double_quoted(design.topology->name + ": " + to_utf8(value.name)),
       double_quoted(texts.topology_path), double_quoted(to_utf8(value.name)),
-      join(value.paths, ", ", [](const KeyPath& path) { return double_quoted(join(path, ".")); }),
+      value.counted_group.empty()
+          ? "path: [" +
+                join(value.paths, ", ",
+                     [](const KeyPath& path) { return double_quoted(join(path, ".")); }) +
+                "]"
+          : "count: " + double_quoted(value.counted_group),
       levels_yaml(nominal_text(value.text), range));
   return load_study(std::move(texts));
 }
@@ -102,13 +120,37 @@ void add_vary_action(QMenu& menu, const VariedValue& value,
     menu.addAction(Sweep::tr("Vary this…"), &menu, [value, on_chosen] { on_chosen(value); });
 }
 
+void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
+                           const std::function<void(const VariedValue&)>& on_chosen) {
+  std::vector<VariedValue> values;
+  for (const Tier& tier : find_tiers(*design.topology)) {
+    if (tier.is_resizable && tier.group != nullptr)
+      values.push_back({Sweep::tr("number of %1").arg(to_qstring(tier.name)), {}, {}, tier.name});
+  }
+  for (NumericModelInput input : design.topology->resolved_document->inputs_in_use()) {
+    const std::string text = nominal_text(to_qstring(input.text_as_written));
+    input.key_path = path_of_series(input.key_path);
+    const QString name = to_qstring(input.display_name()).replace('_', ' ');
+    if ((parse_si_value(text) || is_distribution_text(text)) &&
+        !std::ranges::contains(values, name, &VariedValue::name))
+      values.push_back({name, {{input.key_path}}, to_qstring(text)});
+  }
+  QStringList labels;
+  for (const VariedValue& value : values)
+    labels << (value.text.isEmpty() ? value.name : value.name + ": " + value.text);
+  show_searchable_list(anchor, Sweep::tr("Which input is to vary?"), labels,
+                       [values, on_chosen](std::size_t chosen) { on_chosen(values[chosen]); });
+}
+
 void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,
                    const std::function<void(LoadedStudy)>& on_accepted) {
   auto* const dialog = new QDialog(&parent);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(Sweep::tr("Vary %1").arg(value.name));
   const bool is_scaled = is_distribution_text(nominal_text(value.text));
-  const LevelRange suggested = suggested_range(nominal_text(value.text));
+  const LevelRange suggested = value.counted_group.empty()
+                                   ? suggested_range(nominal_text(value.text))
+                                   : suggested_sizes(design, value.counted_group);
   auto* const from = new QLineEdit(to_qstring(suggested.from));
   auto* const to = new QLineEdit(to_qstring(suggested.to));
   from->setObjectName("vary-from");

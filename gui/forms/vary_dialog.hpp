@@ -12,13 +12,18 @@ namespace nines::gui {
 
 struct VariedValue {
   QString name;
-  std::vector<KeyPath> paths;  ///< all get the same value
-  QString text;                ///< as written
+  std::vector<KeyPath> paths;      ///< all get the same value
+  QString text;                    ///< as written
+  std::string counted_group = {};  ///< if set, its number of members is varied, and not `paths`
 };
 
 /// Adds the entry if the value is a number, a quantity or a distribution.
 void add_vary_action(QMenu& menu, const VariedValue& value,
                      const std::function<void(const VariedValue&)>& on_chosen);
+
+/// Lists the sizes of the groups and the inputs of `design`, which must be valid.
+void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
+                           const std::function<void(const VariedValue&)>& on_chosen);
 
 /// Opens the dialog, which stays open until the range gives a valid study or is cancelled.
 void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,

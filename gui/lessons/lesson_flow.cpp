@@ -7,6 +7,14 @@
 
 namespace nines::gui {
 
+namespace {
+
+DesignChoice choice_of(const LazilyCompiledTopologyPtr& design) {
+  return {[name = to_qstring(design->name)] { return name; }, design};
+}
+
+}  // namespace
+
 LessonFlow::LessonFlow(ControlledWidgets widgets, QObject* parent)
     : QObject(parent), widgets_(std::move(widgets)) {
   ExerciseBox* const exercise = &widgets_.lesson.exercise_box();
@@ -44,10 +52,11 @@ LessonFlow::LessonFlow(ControlledWidgets widgets, QObject* parent)
     if (running_step_action_ == StepAction::compare)
       finish_step_action(to_step_result(*widgets_.compare.comparison()));
   });
-  connect(&widgets_.structure, &StructurePanel::finished, this, [this] {
+  connect(&widgets_.results.cut_sets(), &CutSetView::finished, this, [this] {
     if (running_step_action_ == StepAction::show_spofs) {
-      finish_step_action(to_step_result(widgets_.document.displayed_topology(),
-                                        first_n(widgets_.structure.analyses(), 1)));
+      finish_step_action(
+          to_step_result(widgets_.document.displayed_topology(),
+                         first_n(widgets_.results.cut_sets().result()->services, 1)));
     }
   });
 }
@@ -139,8 +148,9 @@ void LessonFlow::begin_step_action() {
       return;
     case StepAction::show_spofs:
       running_step_action_ = step.action;
-      widgets_.structure.show_on_canvas(StructurePanel::StructureOverlay::spofs);
-      widgets_.structure.start_analysis();
+      widgets_.results.show_view(ResultsPage::View::spofs);
+      widgets_.results.cut_sets().analyse(widgets_.document.validated_topology());
+      if (!widgets_.results.cut_sets().is_running()) Q_EMIT widgets_.results.cut_sets().finished();
       return;
     case StepAction::inject_failures:
       running_step_action_ = step.action;
@@ -149,10 +159,8 @@ void LessonFlow::begin_step_action() {
       return;
     case StepAction::compare:
       running_step_action_ = step.action;
-      widgets_.compare.clear();
-      for (const LessonTopologyPtr& design : {step.design, step.comparison_or_solution_design})
-        widgets_.compare.add_design(to_qstring(design->topology->name), design->topology);
-      widgets_.compare.start_comparison();
+      widgets_.compare.compare_pair(choice_of(step.design->topology),
+                                    choice_of(step.comparison_or_solution_design->topology));
       return;
     default:
       return;

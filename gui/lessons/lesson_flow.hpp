@@ -12,7 +12,6 @@
 #include "gui/lessons/lesson_panel.hpp"
 #include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
-#include "gui/results/structure_panel.hpp"
 
 namespace nines::gui {
 
@@ -24,7 +23,7 @@ class LessonFlow final : public QObject {
     LessonPanel& lesson;
     ResultsPage& results;
     ComparePage& compare;
-    StructurePanel& structure;
+
     PlaybackPanel& playback;
     Document& document;
     CanvasScene& scene;

@@ -10,6 +10,7 @@
 
 #include <QCoreApplication>
 
+#include "engine/base/lists.hpp"
 #include "gui/charts/chart_view.hpp"
 #include "gui/style/formatting.hpp"
 
@@ -38,6 +39,15 @@ PaintedPage::TextStyle style_of_tone(Tone tone, FontSize size = FontSize::body) 
           .marks_code = true};
 }
 
+bool has_sign(const report::Text& text) {
+  return contains(std::array{Tone::good, Tone::warning, Tone::bad}, text.tone);
+}
+
+ButtonRole role_of(const report::Action& action) {
+  constexpr std::array kRoles{ButtonRole::normal, ButtonRole::primary, ButtonRole::link};
+  return kRoles.at(std::to_underlying(action.look));
+}
+
 /// Returns the widths at which the columns fit `room`. Those with the most to wrap give up most.
 std::vector<double> fitted_column_widths(const report::Table& table, double room) {
   constexpr double kMinWrappedWidth = 120.0;
@@ -45,13 +55,16 @@ std::vector<double> fitted_column_widths(const report::Table& table, double room
   std::vector<double> slacks;
   for (const auto& [c, column] : std::views::enumerate(table.columns)) {
     double width = 1.0;
+    double words_width = 1.0;  // notes may wrap in any column
     for (const report::Table::Row& row : table.rows) {
-      const report::Text& cell = row.cells.begin()[c];
-      width = std::max({width, width_of_words(cell.words, style_of_tone(cell.tone)),
-                        width_of_words(cell.note, kPageNoteStyle)});
+      const report::Text cell = c < std::ssize(row.cells) ? row.cells.begin()[c] : "";
+      words_width =
+          std::max(words_width, width_of_words(cell.words, style_of_tone(cell.tone)) +
+                                    (column.has_signs && has_sign(cell) ? kSignWidth : 0.0));
+      width = std::max({width, words_width, width_of_words(cell.note, kPageNoteStyle)});
     }
     const bool wraps = column.align == report::Table::Align::left;
-    double least = wraps ? std::min(width, kMinWrappedWidth) : width;
+    double least = wraps ? std::min(width, kMinWrappedWidth) : std::max(words_width, 0.6 * width);
     for (const QString& word : to_qstring(column.title).split(' '))
       least = std::max(least, PaintedPage::text_width(word, kPageNoteStyle));
     widths.push_back(std::max(width, width_of_words(column.title, kPageNoteStyle)));
@@ -62,7 +75,7 @@ std::vector<double> fitted_column_widths(const report::Table& table, double room
   const double given_up = std::clamp(total - room, 0.0, slack);
   for (auto [width, own_slack] : std::views::zip(widths, slacks)) {
     if (given_up > 0) width -= given_up * own_slack / slack;
-    width *= std::min(1.0, room / (total - given_up));
+    width *= std::min(table.fills_width ? HUGE_VAL : 1.0, room / (total - given_up));
   }
   return widths;
 }
@@ -158,12 +171,8 @@ struct BlockFlow {
   }
 
   void add(const report::Text& paragraph) {
-    constexpr std::array kGlyphs{Glyph::none,  Glyph::check, Glyph::warning,
-                                 Glyph::cross, Glyph::none,  Glyph::none};  // by `Tone`
-    const Glyph glyph = kGlyphs.at(std::to_underlying(paragraph.tone));
-    if (glyph != Glyph::none)
-      painted.add_glyph(glyph, {x, y + 1, 18, 18}, tone_color(paragraph.tone));
-    add_indented(paragraph, glyph != Glyph::none ? 26 : 0);
+    if (has_sign(paragraph)) add_sign(painted, paragraph.tone, {x, y});
+    add_indented(paragraph, has_sign(paragraph) ? kSignWidth : 0);
   }
 
   void add(const report::BulletList& list) {
@@ -247,7 +256,7 @@ struct BlockFlow {
       painted.add_horizontal_rule({x, top}, rows.width);
       rows.y += buttons_width > 0 ? 11 : 7;
       const double buttons_x = x + rows.width - buttons_width;
-      if (row.share) add_bar({buttons_x - bar_width, rows.y + 4, bar_width, 12}, *row.share);
+      if (row.share) add_bar({buttons_x - bar_width, rows.y + 4, bar_width, 12}, row);
       rows.add_cells(table, row, widths, gap);
       rows.add_actions(row.actions, room_for_buttons(row.actions) > 0
                                         ? std::optional(QPointF(buttons_x, top + 5))
@@ -264,6 +273,12 @@ struct BlockFlow {
     for (const auto& [cell, column, own_width] :
          std::views::zip(row.cells, table.columns, widths)) {
       BlockFlow flow = next.part(0, own_width);
+      if (column.has_signs && has_sign(cell)) {
+        const bool is_left = column.align == report::Table::Align::left;
+        add_sign(painted, cell.tone, {is_left ? flow.x : flow.x + own_width - 18, flow.y});
+        flow.x += is_left ? kSignWidth : 0.0;
+        flow.width -= kSignWidth;
+      }
       for (auto [words, style] : {std::pair(cell.words, style_of_tone(cell.tone)),
                                   std::pair(cell.note, kPageNoteStyle)}) {
         if (column.align == report::Table::Align::right) style.align = Qt::AlignRight;
@@ -274,12 +289,22 @@ struct BlockFlow {
     }
   }
 
-  void add_bar(const QRectF& box, double share) {
+  void add_bar(const QRectF& box, const report::Table::Row& row) {
     const Theme& theme = painted.theme();
+    const auto up_to = [&](double share) {
+      return QRectF(box.topLeft(), QSizeF(box.width() * std::clamp(share, 0.0, 1.0), box.height()));
+    };
     painted.add_filled_rect(box, theme.background);
-    painted.add_filled_rect(
-        {box.topLeft(), QSizeF(box.width() * std::clamp(share, 0.0, 1.0), box.height())},
-        share > 0.5 ? theme.heat_scale.back() : theme.border);
+    if (row.former_share > *row.share) {
+      painted.add_custom_drawing(
+          box, [saved = up_to(row.former_share), color = theme.border](QPainter& painter) {
+            painter.setPen(QPen(color, 1, Qt::DashLine));
+            painter.setBrush(Qt::NoBrush);
+            painter.drawRect(saved.adjusted(0.5, 0.5, -0.5, -0.5));
+          });
+    }
+    painted.add_filled_rect(up_to(*row.share),
+                            row.share > 0.5 ? theme.heat_scale.back() : theme.border);
   }
 
   void add(const report::Listing& listing) {
@@ -318,8 +343,10 @@ struct BlockFlow {
   double room_for_buttons(const PageActions& actions) const {
     double room = 0.0;
     for (const report::Action& action : actions) {
-      if (has_button(action))
-        room += 2 * kSpacing + PaintedPage::button_width(to_qstring(action.button));
+      if (has_button(action)) {
+        room +=
+            2 * kSpacing + PaintedPage::button_width(to_qstring(action.button), role_of(action));
+      }
     }
     return room < 0.4 * width ? room : 0.0;
   }
@@ -330,14 +357,14 @@ struct BlockFlow {
     for (const report::Action& action : actions) {
       if (!has_button(action)) continue;
       const QString label = to_qstring(action.button);
-      if (at.x() > x && at.x() + PaintedPage::button_width(label) > x + width + 1)
+      if (at.x() > x && at.x() + PaintedPage::button_width(label, role_of(action)) > x + width + 1)
         at = {x, y + kSpacing};
-      const QRectF box =
-          painted.add_button({.text = label,
-                              .object_name = next_action_name(),
-                              .role = ButtonRole::normal,
-                              .on_click = std::bind(controls->send_request, action.request)},
-                             at);
+      const QRectF box = painted.add_button(
+          {.text = label,
+           .object_name = action.name.empty() ? next_action_name() : to_qstring(action.name),
+           .role = role_of(action),
+           .on_click = std::bind(controls->send_request, action.request)},
+          at);
       at.rx() = box.right() + kSpacing;
       y = std::max(y, box.bottom());
     }
@@ -426,10 +453,23 @@ void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageCo
   BlockFlow{painted, controls, &action_count, painted.width(), 0.0, top}.add_page(page);
 }
 
-double lay_out_block(PaintedPage& painted, const report::Block& block, double top) {
-  BlockFlow flow{painted, nullptr, nullptr, painted.width(), 0.0, top};
+double lay_out_block(PaintedPage& painted, const report::Block& block, PageColumn column,
+                     const std::function<void(const std::any&)>& on_request) {
+  const PageControls controls{.send_request = on_request};
+  int action_count = 0;
+  BlockFlow flow{painted, on_request ? &controls : nullptr, &action_count, column.width, column.x,
+                 column.y};
   flow.add_blocks({&block, 1});
   return flow.y;
+}
+
+void call_request(const std::any& request) { std::any_cast<std::function<void()>>(request)(); }
+
+void add_sign(PaintedPage& painted, report::Tone tone, QPointF top_left) {
+  constexpr std::array kGlyphs{Glyph::none,  Glyph::check, Glyph::warning,
+                               Glyph::cross, Glyph::none,  Glyph::none};  // by `Tone`
+  painted.add_glyph(kGlyphs.at(std::to_underlying(tone)),
+                    {top_left + QPointF(0, 1), QSizeF(18, 18)}, tone_color(tone));
 }
 
 QColor Theme::*tone_color(report::Tone tone) {

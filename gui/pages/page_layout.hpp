@@ -26,8 +26,24 @@ struct PageControls {
 /// are named "action-1", "action-2" and so on.
 void lay_out_blocks(PaintedPage& painted, const report::Page& page, const PageControls* controls,
                     double top = 0.0);
-/// Adds one block to a page that is laid out otherwise, without buttons. Returns the y of the next.
-double lay_out_block(PaintedPage& painted, const report::Block& block, double top);
+/// The top left corner and the width of an area on a `PaintedPage`.
+struct PageColumn {
+  double x = 0.0;
+  double y = 0.0;
+  double width = 0.0;
+};
+
+/// Adds one block, without charts or folds, to a page that is laid out otherwise. Its actions get
+/// buttons if there is an `on_request`. Returns the y of the next block.
+double lay_out_block(PaintedPage& painted, const report::Block& block, PageColumn column,
+                     const std::function<void(const std::any&)>& on_request = {});
+/// An `on_request` for requests that are a `std::function<void()>`.
+void call_request(const std::any& request);
+
+/// The room that a sign takes beside a line of body text.
+inline constexpr double kSignWidth = 26.0;
+/// Adds the sign of a good, warning or bad tone. Any other is a dashed ring: not known yet.
+void add_sign(PaintedPage& painted, report::Tone tone, QPointF top_left);
 
 QColor Theme::*tone_color(report::Tone tone);
 

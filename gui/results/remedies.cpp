@@ -15,13 +15,6 @@ using RemedyKind = report::Remedy::Kind;
 
 PaintedPage::Button describe_remedy_button(const report::Remedy& remedy) {
   switch (remedy.kind) {
-    case RemedyKind::double_element:
-      return {.text = double_button_text(remedy.subject),
-              .object_name = "double-it",
-              .tooltip = Results::tr("Add a second %1 to the design and run again")
-                             .arg(display_name(remedy.subject))};
-    case RemedyKind::add_member:
-      return {Results::tr("Add another %1").arg(display_name(remedy.subject)), "add-member"};
     case RemedyKind::set_slo:
       return {Results::tr("Set an SLO…"), "set-slo", ButtonRole::link};
     case RemedyKind::set_rto:
@@ -83,85 +76,33 @@ std::optional<ValueQuestion> question_for(const report::Remedy& remedy) {
 
 }  // namespace
 
-Remedies::Remedies(Document& document, QWidget& dialog_parent)
-    : document_(document), dialog_parent_(dialog_parent) {
-  connect(&document_, &Document::changed, this, [this] { fix_by_name_.clear(); });
-  connect(&document_, &Document::opened, this, [this] { doubles_guests_ = true; });
-}
-
-std::optional<RedundancyFix> Remedies::fix_for(const report::Remedy& remedy) {
-  const std::string& name = remedy.subject;
-  const auto is_named_guest = [&](const TopologyComponent& component) {
-    return component.name == name && !component.candidate_hosts.empty();
-  };
-  if (!doubles_guests_ &&
-      std::ranges::any_of(document_.displayed_topology().components, is_named_guest))
-    return std::nullopt;
-  const auto [entry, is_new] = fix_by_name_.try_emplace(name);
-  if (is_new) entry->second = find_redundancy_fix(document_, remedy);
-  return entry->second;
-}
-
 std::optional<PaintedPage::Button> Remedies::button_for(const report::Remedy& remedy) {
-  if (!is_enabled_ || (adds_redundancy(remedy) && !fix_for(remedy))) return std::nullopt;
+  if (!is_enabled_) return std::nullopt;
   PaintedPage::Button button = describe_remedy_button(remedy);
-  if (const std::optional<RedundancyFix> fix =
-          adds_redundancy(remedy) ? fix_for(remedy) : std::nullopt) {
-    button.text = fix->button_text(button.text);
-    if (!fix->is_plain_copy) button.tooltip = translate_message(fix->steps).toHtmlEscaped();
-  }
   button.on_click = [this, remedy] { apply(remedy); };
   return button;
 }
 
-std::vector<PaintedPage::Button> Remedies::buttons_for(const std::vector<report::Remedy>& remedies,
-                                                       Naming naming) {
-  const bool is_unambiguous =
-      naming == Naming::if_several &&
-      std::ranges::count(remedies, RemedyKind::double_element, &report::Remedy::kind) == 1;
+std::vector<PaintedPage::Button> Remedies::buttons_for(
+    const std::vector<report::Remedy>& remedies) {
   std::vector<PaintedPage::Button> buttons;
   for (const report::Remedy& remedy : remedies) {
-    std::optional<PaintedPage::Button> button = button_for(remedy);
-    if (!button) continue;
-    if (is_unambiguous && remedy.kind == RemedyKind::double_element)
-      button->text = fix_for(remedy)->button_text(double_button_text(""));
-    buttons.push_back(std::move(*button));
+    if (std::optional<PaintedPage::Button> button = button_for(remedy))
+      buttons.push_back(std::move(*button));
   }
   return buttons;
 }
 
 void Remedies::apply(const report::Remedy& remedy) {
   if (const std::optional<ValueQuestion> question = question_for(remedy)) {
-    auto* const dialog = new ValueDialog(document_, *question, dialog_parent_);
-    connect(dialog, &QDialog::accepted, this, [this, remedy] { Q_EMIT design_edited(remedy); });
-    dialog->open();
-  } else if (remedy.kind == RemedyKind::enter_typical_values) {
-    const auto enter = [&](EditableDocument& edit) {
-      return enter_typical_values(edit, remedy.idealisations);
-    };
-    if (document_.validated_topology() &&
-        document_.apply_edit(Results::tr("Enter typical values"), enter))
-      Q_EMIT design_edited(remedy);
-  } else if (!adds_redundancy(remedy)) {
+    (new ValueDialog(document_, *question, dialog_parent_))->open();
+  } else if (remedy.kind != RemedyKind::enter_typical_values) {
     Q_EMIT requested(remedy);
-  } else if (const std::optional<RedundancyFix> fix = fix_for(remedy); !fix) {
-    Q_EMIT status_message(Results::tr("Cannot double %1.").arg(display_name(remedy.subject)));
-  } else {
-    fix->apply(document_);
-    Q_EMIT design_edited(remedy);
+  } else if (document_.validated_topology()) {
+    document_.apply_edit(Results::tr("Enter typical values"), [&](EditableDocument& edit) {
+      return enter_typical_values(edit, remedy.idealisations);
+    });
   }
-}
-
-QString double_button_text(const std::string& name) {
-  return name.empty() ? Results::tr("Double it") : Results::tr("Double %1").arg(display_name(name));
-}
-
-QString redundancy_added_message(const report::Remedy& remedy) {
-  return (remedy.kind == RemedyKind::add_member ? Results::tr("Added another %1.")
-          : remedy.subject.starts_with("domain:")
-              ? Results::tr("%1 is no longer a single point of failure.")
-              : Results::tr("Doubled %1."))
-      .arg(display_name(remedy.subject));
 }
 
 double add_button_row(PaintedPage& page, QPointF start, std::vector<PaintedPage::Button> buttons) {

@@ -167,14 +167,15 @@ QString mark_utilisation(Diagram& diagram, const DisplayedSimulationResult& snap
              .arg(format_whole_percent(with_one_lost->estimate.value));
 }
 
-ResultDrawing::ResultDrawing(Remedies& remedies) : remedies_(remedies) {
+bool has_utilisation(const DisplayedSimulationResult& snapshot) {
+  return snapshot.has_estimates() &&
+         find_extra_measure(snapshot.service_estimates(), "utilisation") != nullptr;
+}
+
+ResultDrawing::ResultDrawing() {
   caption_label_ = new ThemedLabel(FontSize::large, FontWeight::bold);
   caption_label_->setWordWrap(true);
   caption_label_->setContentsMargins(4 * kSpacing, 0, 4 * kSpacing, 0);
-  remedies_view_ = new PaintedPageView("remedies");
-  remedies_view_->fit_height_to_page();
-  remedies_view_->setFocusPolicy(Qt::TabFocus);
-  remedies_view_->hide();
   view_ = new DiagramView(diagram_);
   view_->setContextMenuPolicy(Qt::CustomContextMenu);
   view_->setObjectName("result-drawing");
@@ -184,7 +185,7 @@ ResultDrawing::ResultDrawing(Remedies& remedies) : remedies_(remedies) {
   layout->setContentsMargins(0, kSpacing, 0, 0);
   layout->setSpacing(0);
   layout->addWidget(caption_label_);
-  layout->addWidget(remedies_view_);
+
   layout->addWidget(view_, 1);
   layout->addWidget(legend_view_);
   diagram_.set_theme(theme_of(palette()));
@@ -244,49 +245,20 @@ void ResultDrawing::update_marks() {
   const bool has_estimates = snapshot_.has_estimates();
   switch (overlay_) {
     case ResultOverlay::downtime_shares:
-      caption_label_->setText(has_estimates
-                                  ? mark_downtime_shares(diagram_, snapshot_)
-                                  : tr("Run the simulation to see the causes of downtime."));
+      caption_label_->setText(has_estimates ? mark_downtime_shares(diagram_, snapshot_)
+                                            : QString());
       break;
     case ResultOverlay::spofs:
       caption_label_->setText(spof_analysis_ ? mark_spofs(diagram_, *spof_analysis_) : QString());
       break;
     case ResultOverlay::load:
-      caption_label_->setText(has_estimates ? mark_utilisation(diagram_, snapshot_)
-                                            : tr("Run the simulation to see the load."));
-      break;
-    case ResultOverlay::none:
-      caption_label_->setText(translate_text(diagram_.topology().title));
+      caption_label_->setText(has_estimates ? mark_utilisation(diagram_, snapshot_) : QString());
       break;
   }
   view_->setAccessibleName(tr("Results shown on the diagram"));
   if (diagram_.content_rect() != old_bounds) view_->refit_if_auto_fit();
   view_->keep_in_view(diagram_.box_of_worst_mark());
   legend_view_->set_layout_callback([this](PaintedPage& page) { lay_out_legend(page); });
-  const std::vector<PaintedPage::Button> buttons = remedies_.buttons_for(
-      suggested_remedies(),
-      overlay_ == ResultOverlay::spofs ? Remedies::Naming::if_several : Remedies::Naming::always);
-  remedies_view_->setVisible(!buttons.empty());
-  remedies_view_->setAccessibleName(tr("Remedies"));
-  remedies_view_->set_layout_callback(
-      [buttons](PaintedPage& page) { add_button_row(page, {}, buttons); });
-}
-
-/// Returns the remedies for the findings that the current overlay shows.
-std::vector<report::Remedy> ResultDrawing::suggested_remedies() const {
-  constexpr std::size_t kMaxButtons = 5;
-  std::vector<report::Remedy> suggested;
-  if (overlay_ == ResultOverlay::spofs && spof_analysis_) {
-    for (const Spof& spof : first_n(spof_analysis_->spofs, kMaxButtons)) {
-      suggested.push_back({report::Remedy::Kind::double_element,
-                           spof_analysis_->basic_events[spof.basic_event_index].name});
-    }
-  } else if (overlay_ == ResultOverlay::downtime_shares && snapshot_.has_estimates()) {
-    const report::ServiceHeadline headline =
-        report::make_headline(snapshot_.report(), ui_language(), snapshot_.service_index);
-    if (headline.main_cause_remedy) suggested.push_back(*headline.main_cause_remedy);
-  }
-  return suggested;
 }
 
 void ResultDrawing::show_context_menu(QPoint viewport_position) {
@@ -295,14 +267,9 @@ void ResultDrawing::show_context_menu(QPoint viewport_position) {
   if (const auto* c = qgraphicsitem_cast<const ComponentItem*>(item)) name = c->name();
   if (const auto* e = qgraphicsitem_cast<const EdgeItem*>(item)) name = e->name();
   if (const auto* a = qgraphicsitem_cast<const GroupOrDomainItem*>(item)) name = a->name();
-  if (name.isEmpty() || !remedies_.is_enabled()) return;
+  if (name.isEmpty()) return;
   auto* const menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
-  if (const auto button =
-          remedies_.button_for({report::Remedy::Kind::double_element, to_utf8(name)})) {
-    menu->addAction(QString(button->text).replace('&', QLatin1String("&&")), this,
-                    button->on_click);
-  }
   menu->addAction(tr("Edit in Design"), this,
                   [this, name] { Q_EMIT edit_element_requested(name); });
   menu->popup(view_->viewport()->mapToGlobal(viewport_position));

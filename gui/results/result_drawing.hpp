@@ -4,7 +4,6 @@
 #include <QWidget>
 
 #include "gui/diagram/diagram_view.hpp"
-#include "gui/results/remedies.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/painted_page.hpp"
 #include "gui/style/style.hpp"
@@ -16,11 +15,13 @@ QString mark_downtime_shares(Diagram& diagram, const DisplayedSimulationResult& 
 QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure);
 QString mark_utilisation(Diagram& diagram, const DisplayedSimulationResult& snapshot);
 
+bool has_utilisation(const DisplayedSimulationResult& snapshot);
+
 class ResultDrawing final : public QWidget {
   Q_OBJECT
  public:
-  enum class ResultOverlay : unsigned char { downtime_shares, spofs, load, none };
-  explicit ResultDrawing(Remedies& remedies);
+  enum class ResultOverlay : unsigned char { downtime_shares, spofs, load };
+  ResultDrawing();
 
   /// Draws the snapshot's topology with `overlay`. Downtime and load appear once there is a result.
   void show_snapshot(const DisplayedSimulationResult& snapshot, ResultOverlay overlay);
@@ -35,18 +36,15 @@ class ResultDrawing final : public QWidget {
 
  private:
   void update_marks();
-  std::vector<report::Remedy> suggested_remedies() const;
   void show_context_menu(QPoint viewport_position);
   void lay_out_legend(PaintedPage& page) const;
 
-  Remedies& remedies_;
   Diagram diagram_{Diagram::GroupColorMode::neutral};
   BackgroundTask spof_task_;
   DisplayedSimulationResult snapshot_;
-  ResultOverlay overlay_ = ResultOverlay::none;
+  ResultOverlay overlay_ = ResultOverlay::downtime_shares;
   std::optional<StructuralAnalysis> spof_analysis_;
   ThemedLabel* caption_label_;
-  PaintedPageView* remedies_view_;
   DiagramView* view_;
   PaintedPageView* legend_view_;
 };

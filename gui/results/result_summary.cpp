@@ -7,26 +7,19 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "gui/live/figure_text.hpp"
 #include "gui/results/stat_panels.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
 #include "topologies/editing/changes/differences.hpp"
 
 namespace nines::gui {
 namespace {
 
-/// Says why a failure domain is a single point of failure. For a lone component, that is obvious.
-std::string spof_reason_text(const Topology& topology, const report::SummaryLine& line) {
-  if (line.remedies.empty() || !line.remedies.front().subject.starts_with("domain:")) return {};
-  const std::string& domain = line.remedies.front().subject;
-  const std::map<std::string, Message> reasons = structural_spofs(topology);
-  if (!reasons.contains(domain)) return {};
-  return to_utf8(Results::tr(". If %1 fails, %2")
-                     .arg(display_name(domain), translate_message(reasons.at(domain))));
-}
-
 constexpr double kGutter = 32.0;
-constexpr std::size_t kMaxBreakdownRows = 5;
+constexpr std::size_t kMaxBreakdownRows = 4;
+constexpr std::size_t kMaxVerdictRows = 6;
 
 using SummarySection = std::function<double(PageColumn)>;
 
@@ -48,54 +41,43 @@ double add_sections(PaintedPage& page, double y, const std::vector<SummarySectio
 
 /// Returns the section with this name (see `lay_out_result_blocks`); empty if it has no data.
 SummarySection make_section(PaintedPage& page, const DisplayedSimulationResult& snapshot,
-                            const std::string& name,
-                            const std::optional<PaintedPage::Button>& button = std::nullopt) {
+                            const std::string& name, const DesignFiguresPtr& with_fix = nullptr) {
   static const std::map<std::string, report::Breakdown> kBreakdowns{
       {"causes", report::Breakdown::causes},
       {"failure_modes", report::Breakdown::trigger},
       {"incident_phases", report::Breakdown::incident_phase}};
   if (name == "yearly_downtime" && !snapshot.service_estimates().no_downtime_seen) {
-    return [&](PageColumn area) {
-      return snapshot.service_estimates().years.empty() ? add_downtime_section(page, area, snapshot)
-                                                        : add_years_section(page, area, snapshot);
+    return [&, with_fix](PageColumn area) {
+      return snapshot.service_estimates().years.empty()
+                 ? add_downtime_section(page, area, snapshot, with_fix)
+                 : add_years_section(page, area, snapshot);
     };
   }
   if (name == "outage_duration" && can_chart_outage_durations(snapshot))
     return [&](PageColumn area) { return add_outage_durations_section(page, area, snapshot); };
-  if (name == "incidents" && has_incidents(snapshot))
-    return [&](PageColumn area) { return add_incident_section(page, area, snapshot); };
+  if (name == "incidents" && count_incidents(snapshot) > 0)
+    return [&](PageColumn area) { return add_incident_section(page, area, snapshot, 6); };
   if (!kBreakdowns.contains(name)) return {};
   const report::DowntimeBreakdown breakdown =
       report::downtime_breakdown(snapshot.report(), ui_language(), snapshot.service_index,
                                  kBreakdowns.at(name), kMaxBreakdownRows);
   if (breakdown.shares.empty()) return {};
-  return [&page, &snapshot, breakdown, button](PageColumn area) {
-    return add_breakdown_section(page, area, *snapshot.diagram_content.topology, breakdown, button);
+  return [&page, &snapshot, breakdown](PageColumn area) {
+    return add_breakdown_section(page, area, *snapshot.diagram_content.topology, breakdown);
   };
 }
 
-/// True if the downtime has several triggers, and the causes in the headline are not those.
-bool triggers_differ_from_causes(const DisplayedSimulationResult& snapshot,
-                                 const report::ServiceHeadline& headline) {
-  const std::vector<report::LabelledDowntimeCause> triggers =
-      report::downtime_breakdown(snapshot.report(), ui_language(), snapshot.service_index,
-                                 report::Breakdown::trigger, kMaxBreakdownRows)
-          .shares;
-  return triggers.size() > 1 && !headline.causes.empty() &&
-         !triggers.front().label.starts_with(headline.causes.front().label);
-}
-
 /// Adds the headline. If it is too long, shrinks it and then breaks it between sentences.
-double add_headline_sentence(PaintedPage& page, const report::ServiceHeadline& headline) {
-  const QString sentence = to_qstring(headline.sentence);
+double add_headline_sentence(PaintedPage& page, const std::string& text, double width) {
+  const QString sentence = to_qstring(text);
   const auto fits = [&](FontSize size) {
-    return PaintedPage::text_width(sentence, {size}) <= page.width();
+    return PaintedPage::text_width(sentence, {size}) <= width;
   };
   const FontSize size = fits(FontSize::headline) ? FontSize::headline : FontSize::heading;
   double y = 0.0;
   for (const QString& line :
        fits(size) ? QStringList{sentence} : QString(sentence).replace(". ", ".\n").split('\n'))
-    y = page.add_text(line, {size}, {0, y}, page.width()).bottom();
+    y = page.add_text(line, {size}, {0, y}, width).bottom();
   return y + 12;
 }
 
@@ -104,97 +86,160 @@ report::SummaryLines caveats_of(const DisplayedSimulationResult& snapshot) {
                                        : snapshot.summary()->downtime_caveats;
 }
 
-/// Adds a caveat with a warning icon, followed by `buttons`. Returns the bottom y.
-double add_caveat(PaintedPage& page, double y, const Topology& topology,
+/// Adds a caveat with a warning sign, followed by `buttons`. Returns the bottom y.
+double add_caveat(PaintedPage& page, PageColumn column, const Topology& topology,
                   const report::SummaryLine& line, std::vector<PaintedPage::Button> buttons) {
-  constexpr double kIndent = 28.0;
-  const double text_y = buttons.empty() ? y + 2 : y + 4;
-  page.add_glyph(Glyph::warning, {0, text_y + 2, 20, 20}, &Theme::warning);
+  const double text_y = column.y + (buttons.empty() ? 2 : 6);
+  add_sign(page, report::Tone::warning, {0, text_y});
   double buttons_width = 0.0;
   for (const PaintedPage::Button& button : buttons)
     buttons_width += PaintedPage::button_width(button.text, button.role) + kSpacing;
-  const bool is_assumption = line.label == report::Localiser(ui_language())("Assumed");
-  const bool is_beside = buttons_width < 0.5 * page.width();
+  const bool is_assumption = line.label == ui_localiser()("Assumed");
+  const bool is_beside = buttons_width < 0.5 * column.width;
   const QRectF text =
       page.add_text(is_assumption ? to_qstring(line.label + ": " + line.text)
                                   : as_sentence_start(line.text, topology),
-                    {FontSize::large, tone_color(line.tone)}, {kIndent, text_y},
-                    page.width() - kIndent - (is_beside ? buttons_width + kSpacing : 0.0));
+                    {.color = tone_color(line.tone)}, {kSignWidth, text_y},
+                    column.width - kSignWidth - (is_beside ? buttons_width + kSpacing : 0.0));
   if (buttons.empty()) return text.bottom() + 2;
-  const QPointF start =
-      is_beside ? QPointF(text.right() + 2 * kSpacing, y) : QPointF(kIndent, text.bottom() + 4);
-  return std::max(text.bottom(), add_button_row(page, start, std::move(buttons))) + 4;
+  const QPointF start = is_beside ? QPointF(text.right() + kSpacing, column.y)
+                                  : QPointF(kSignWidth, text.bottom() + 4);
+  return std::max(text.bottom(), add_button_row(page, start, std::move(buttons))) + 2;
 }
 
-/// Adds the objectives and rules that are not met, and that the panels of this service do not show.
-/// Returns the bottom y.
-double add_other_unmet_lines(PaintedPage& page, double y,
-                             const DisplayedSimulationResult& snapshot) {
-  constexpr std::size_t kMaxLines = 8;
-  const report::Localiser i18n(ui_language());
-  Assessment others = snapshot.report().estimates;
-  const ServiceEstimates& shown = snapshot.service_estimates();
-  const std::string service =
-      others.services[shown.parent_service_index.value_or(snapshot.service_index)].name;
-  std::erase_if(others.objectives, [&](const ObjectiveEstimate& o) {
-    const auto is_own_version = [&](const Objective& own) {
-      return own.kind == o.kind && own.subject == service;
-    };
-    const auto own = std::ranges::find_if(snapshot.report().estimates.objectives, is_own_version);
-    const bool is_in_panel =
-        own == snapshot.report().estimates.objectives.end() || verdict_of(*own) >= verdict_of(o);
-    return o.kind == ObjectiveKind::experiments || o.subject == service ||
-           (o.subject.empty() && is_in_panel);
-  });
-  const report::SummaryLines all = report::unmet_lines(i18n, others);
-  report::SummaryLines lines(all.begin(), all.begin() + std::ssize(first_n(all, kMaxLines)));
-  if (all.size() > kMaxLines) lines.back().text += i18n("; and {} more", all.size() - kMaxLines);
-  if (lines.empty()) return y;
-  return lay_out_block(page, to_labelled_lines(lines), y);
+/// Leads with the misses, if there are any.
+std::string summary_headline(const DisplayedSimulationResult& snapshot) {
+  const std::vector<LabelledVerdict> verdicts = verdicts_by_label(snapshot.report().estimates);
+  const auto missed = std::ranges::count(verdicts, Verdict::missed, &LabelledVerdict::verdict);
+  if (missed == 0 || snapshot.summary() == nullptr)
+    return report::make_headline(snapshot.report(), ui_language(), snapshot.service_index).sentence;
+  return to_utf8(verdicts.size() == 1 ? Results::tr("The design misses its objective.")
+                 : missed == std::ssize(verdicts)
+                     ? Results::tr("The design misses all %1 objectives.").arg(missed)
+                     : Results::tr("The design misses %1 of its %2 objectives.")
+                           .arg(missed)
+                           .arg(verdicts.size()));
+}
+
+/// Adds what is missed or undecided, then the ideal defaults, then what is met on one line.
+double add_verdict_table(PaintedPage& page, PageColumn column,
+                         const DisplayedSimulationResult& snapshot,
+                         const SummaryControls& controls) {
+  constexpr auto kLeft = report::Table::Align::left;
+  report::Table table{.columns = {{"", kLeft, true}, {"", kLeft}}, .fills_width = true};
+  std::size_t omitted = 0;
+  for (const report::SummaryLine& line : report::list_verdicts(snapshot.report(), ui_language())) {
+    if (line.tone == report::Tone::good) continue;
+    if (table.rows.size() == kMaxVerdictRows && !controls.is_expanded) {
+      ++omitted;
+    } else {
+      table.rows.push_back({{{line.label, line.tone}, line.text}});
+    }
+  }
+  if (omitted > 0) table.rows.push_back({{"", ui_localiser()("and {} more", omitted)}});
+  std::vector<std::string> met;
+  for (const auto& [label, verdict] : verdicts_by_label(snapshot.report().estimates)) {
+    if (verdict == Verdict::met) met.push_back(label);
+  }
+  if (!met.empty())
+    table.rows.push_back({{{to_utf8(Results::tr("Met")), report::Tone::good}, join(met, "; ")}});
+  if (const std::string stage =
+          report::worse_stage_text(ui_localiser(), snapshot.report().estimates);
+      !stage.empty()) {
+    table.rows.insert(table.rows.begin(),
+                      {{{ui_localiser()("Earlier stages"), report::Tone::bad}, stage}});
+  }
+  if (!table.rows.empty())
+    column.y = lay_out_block(page, table, {column.x, column.y - kSpacing, column.width});
+
+  std::vector<report::Remedy> missing;
+  for (const report::KeyFigure& figure : snapshot.key_figures()) {
+    if (figure.missing_input) missing.push_back(*figure.missing_input);
+  }
+  const std::vector<PaintedPage::Button> buttons = controls.remedies.buttons_for(missing);
+  return buttons.empty()
+             ? column.y
+             : add_button_row(page, {column.x - kSpacing, column.y - kSpacing}, buttons);
+}
+
+/// Adds the nines in large type, above the downtime and the lost writes. Returns the bottom y.
+double add_figure_card(PaintedPage& page, PageColumn column,
+                       const DisplayedSimulationResult& snapshot) {
+  const std::array figures = snapshot.key_figures();
+  const bool is_final = snapshot.summary() != nullptr && snapshot.stale_reason.isEmpty();
+  const auto add_content = [&](PaintedPage& target) {
+    const double x = column.x + 3 * kSpacing;
+    const double width = column.width - 5 * kSpacing;
+    const auto color = is_final ? &Theme::text : &Theme::muted_text;
+    const auto& [nines, downtime, lost] = figures;
+    const QRectF value = target.add_text(to_qstring(nines.value), {FontSize::display, color},
+                                         {x, column.y + 4}, width);
+    target.add_text(to_qstring(nines.unit), {FontSize::heading, color},
+                    value.bottomRight() + QPointF(12, -36), width);
+    double y =
+        target
+            .add_text(to_qstring(join(nines.notes, "; ")), {FontSize::caption, &Theme::muted_text},
+                      {x, value.bottom() - 4}, width)
+            .bottom() +
+        4;
+    for (const report::KeyFigure* const figure : {&downtime, &lost}) {
+      const QString text = to_qstring(figure->title + ": " + figure->value + " " + figure->unit);
+      const QString note = to_qstring(join(figure->notes, "; "));
+      y = target.add_text(text.trimmed(), {FontSize::large, color}, {x, y}, width).bottom();
+      y = target.add_text(note, {FontSize::caption, &Theme::muted_text}, {x, y}, width).bottom();
+    }
+    return y + 12;
+  };
+  PaintedPage scratch(page.theme(), page.width());  // the background must be painted first
+  page.add_rounded_rect({column.x, column.y, column.width, add_content(scratch) - column.y},
+                        page.theme().background);
+  return add_content(page);
 }
 
 }  // namespace
 
 void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot,
-                            Remedies& remedies, const OnIncidentClick& play) {
-  const Topology& topology = *snapshot.diagram_content.topology;
-  const report::ServiceHeadline headline =
-      report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
-  double y = add_headline_sentence(page, headline);
-  if (snapshot.summary() != nullptr) y = add_other_unmet_lines(page, y, snapshot);
-  y = add_stat_panels(page, y, snapshot.key_figures(), &remedies) + kSpacing;
-  const report::SummaryLines acceptance =
-      report::acceptance_lines(report::Localiser(ui_language()), snapshot.report().estimates);
-  if (snapshot.summary() != nullptr && !acceptance.empty())
-    y = lay_out_block(page, to_labelled_lines(acceptance), y);
-  std::optional<report::Remedy> cause_remedy = headline.main_cause_remedy;
-  for (report::SummaryLine line : caveats_of(snapshot)) {
-    line.text += spof_reason_text(topology, line);
-    y = add_caveat(page, y, topology, line, remedies.buttons_for(line.remedies));
-    if (cause_remedy && contains(line.remedies, *cause_remedy)) cause_remedy.reset();
+                            const SummaryControls& controls) {
+  constexpr double kCardWidth = 412.0;
+  constexpr std::size_t kUsualIncidentRows = 3;
+  const bool is_wide = page.width() > 2.2 * kCardWidth;
+  const double width = is_wide ? page.width() - kCardWidth - kGutter : page.width();
+  double y = add_headline_sentence(page, summary_headline(snapshot), width);
+  if (snapshot.summary() != nullptr) y = add_verdict_table(page, {0, y, width}, snapshot, controls);
+  for (const report::SummaryLine& line : caveats_of(snapshot)) {
+    y = add_caveat(page, {0, y, width}, *snapshot.diagram_content.topology, line,
+                   controls.remedies.buttons_for(line.remedies));
   }
-  std::optional<PaintedPage::Button> cause_button;
-  if (cause_remedy) {
-    const std::vector<PaintedPage::Button> buttons = remedies.buttons_for({*cause_remedy});
-    if (!buttons.empty()) cause_button = buttons.front();
+  const PageColumn card =
+      is_wide ? PageColumn{width + kGutter, 0, kCardWidth} : PageColumn{0, y, width};
+  y = std::max(y, add_figure_card(page, card, snapshot)) + kSpacing;
+  if (controls.fixes != nullptr)
+    y = controls.fixes->add_to(page, {0, y, page.width()}, snapshot.report().estimates);
+
+  std::vector<SummarySection> sections{
+      make_section(page, snapshot, "causes"),
+      make_section(page, snapshot, "yearly_downtime",
+                   controls.fixes != nullptr ? controls.fixes->figures_with_first_fix() : nullptr)};
+  if (count_incidents(snapshot) > 0) {
+    sections.emplace_back([&](PageColumn area) {
+      return add_incident_section(page, area, snapshot,
+                                  controls.is_expanded ? kMaxIncidentRows : kUsualIncidentRows,
+                                  controls.play);
+    });
   }
-  std::vector<SummarySection> sections{make_section(page, snapshot, "causes", cause_button),
-                                       make_section(page, snapshot, "yearly_downtime"),
-                                       make_section(page, snapshot, "outage_duration")};
-  // A cause such as "server failure" does not tell which of the server's failure modes matter.
-  if (triggers_differ_from_causes(snapshot, headline))
-    sections.push_back(make_section(page, snapshot, "failure_modes"));
   sections.push_back(make_section(page, snapshot, "incident_phases"));
   std::erase_if(sections, std::logical_not<>());
-  const bool leads_with_incidents = has_alarming_incident(snapshot);
-  if (leads_with_incidents)
-    y = add_incident_section(page, {0, y + 12, page.width()}, snapshot, play) + kSpacing;
-  y = add_sections(page, y + 12, sections, 3);
-  if (!leads_with_incidents && has_incidents(snapshot))
-    y = add_incident_section(page, {0, y, page.width()}, snapshot, play) + 3 * kSpacing;
+  y = add_sections(page, y + 4, sections, 3) - 2 * kSpacing;
   if (snapshot.summary() == nullptr) return;
-  page.add_horizontal_rule({0, y}, page.width());
-  lay_out_blocks(page, snapshot.summary()->page, nullptr, y + 2 * kSpacing);
+  if (count_incidents(snapshot) > kUsualIncidentRows ||
+      verdicts_by_label(snapshot.report().estimates).size() > kMaxVerdictRows) {
+    const QString label =
+        controls.is_expanded ? Results::tr("Show less") : Results::tr("Show more");
+    y = page.add_button({label, "expand-summary", ButtonRole::link, {}, controls.toggle_expanded},
+                        {-kSpacing, y})
+            .bottom();
+  }
+  lay_out_blocks(page, snapshot.summary()->page, nullptr, y + kSpacing);
 }
 
 void lay_out_result_blocks(PaintedPage& page, const DisplayedSimulationResult& snapshot,
@@ -205,11 +250,13 @@ void lay_out_result_blocks(PaintedPage& page, const DisplayedSimulationResult& s
     figure.notes.resize(std::min<std::size_t>(1, figure.notes.size()));
   }
   const double y = add_headline_sentence(
-      page, report::make_headline(snapshot.report(), ui_language(), snapshot.service_index));
+      page,
+      report::make_headline(snapshot.report(), ui_language(), snapshot.service_index).sentence,
+      page.width());
   std::vector<SummarySection> sections;
   for (const std::string& name : names) sections.push_back(make_section(page, snapshot, name));
   std::erase_if(sections, std::logical_not<>());
-  add_sections(page, add_stat_panels(page, y, figures, nullptr) + 2 * kSpacing, sections,
+  add_sections(page, add_stat_panels(page, y, figures) + 2 * kSpacing, sections,
                std::clamp<std::size_t>(sections.size(), 1, 3));
 }
 
@@ -217,11 +264,11 @@ void lay_out_result_slide(PaintedPage& page, const DisplayedSimulationResult& sn
   const Topology& topology = *snapshot.diagram_content.topology;
   const report::ServiceHeadline headline =
       report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
-  double y = add_stat_panels(page, add_headline_sentence(page, headline), snapshot.key_figures(),
-                             nullptr) +
+  double y = add_stat_panels(page, add_headline_sentence(page, headline.sentence, page.width()),
+                             snapshot.key_figures()) +
              kSpacing;
   for (const report::SummaryLine& line : caveats_of(snapshot))
-    y = add_caveat(page, y, topology, line, {});
+    y = add_caveat(page, {0, y, page.width()}, topology, line, {});
   y += 4;
   const double label_width = 0.45 * page.width();
   for (const report::LabelledDowntimeCause& cause : first_n(headline.causes, 3)) {

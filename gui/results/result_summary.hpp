@@ -1,18 +1,26 @@
-// Lays out the summary of a result: key figures, warnings, causes and the spread of downtime.
+// Lays out the summary of a result: what is missed, what to fix first, and the causes.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "gui/results/fix_section.hpp"
 #include "gui/results/incident_section.hpp"
 #include "gui/results/remedies.hpp"
 
 namespace nines::gui {
 
-/// Lays out the headline, key figures and warnings, then the sections, then the summary's text
-/// lines. Findings get buttons from `remedies`.
+/// What the reader of a summary can do.
+struct SummaryControls {
+  Remedies& remedies;
+  FixSection* fixes = nullptr;  ///< null: there is no such section
+  OnIncidentClick play = {};
+  bool is_expanded = false;  ///< shows all verdicts and incidents
+  std::function<void()> toggle_expanded = {};
+};
+
 void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot,
-                            Remedies& remedies, const OnIncidentClick& play);
+                            const SummaryControls& controls);
 /// Lays out the headline, the key figures without objectives, and only the sections in `names`:
 /// causes, failure_modes, incident_phases, yearly_downtime, outage_duration, incidents. Skips empty
 /// ones.

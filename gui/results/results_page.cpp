@@ -7,6 +7,7 @@
 #include <QMessageBox>
 #include <QVBoxLayout>
 
+#include "gui/live/figure_text.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/result_summary.hpp"
 #include "gui/style/flow_layout.hpp"
@@ -17,13 +18,23 @@
 
 namespace nines::gui {
 
-ResultsPage::ResultsPage(Document& document, QWidget* parent)
-    : QWidget(parent), document_(document), remedies_(document, *this) {
+namespace {
+
+/// Returns the first view of the tab that has `view`.
+ResultsPage::View tab_of(ResultsPage::View view) {
+  using enum ResultsPage::View;
+  return view >= estimates ? estimates : view >= downtime_shares ? downtime_shares : summary;
+}
+
+}  // namespace
+
+ResultsPage::ResultsPage(Document& document, FixFinder& fix_finder, Estimator& estimator)
+    : document_(document), remedies_(document, *this), fixes_(fix_finder, estimator) {
   controls_ = new RunControls(job_, snapshot_);
   toolbar_ = make_toolbar();
-  notice_ = new ResultNotice;
+
   summary_view_ = new PaintedPageView("summary");
-  result_diagram_ = new ResultDrawing(remedies_);
+  result_diagram_ = new ResultDrawing;
   chart_grid_ = new ChartGrid;
   estimates_table_ = make_table("numbers", 5);
   markov_solution_view_ = new ExactView(document_, snapshot_);
@@ -32,15 +43,16 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
   table_layout->setContentsMargins(4 * kSpacing, 0, 0, 0);
   table_layout->addWidget(estimates_table_);
   view_stack_ = new QStackedWidget;
-  for (QWidget* view : std::initializer_list<QWidget*>{summary_view_, result_diagram_, chart_grid_,
-                                                       table_widget, markov_solution_view_})
+  for (QWidget* view :
+       std::initializer_list<QWidget*>{summary_view_, result_diagram_, table_widget, chart_grid_,
+                                       &cut_sets_.view, markov_solution_view_})
     view_stack_->addWidget(view);
   auto* header = new QVBoxLayout;
-  header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, kSpacing);
+  header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 0);
   header->setSpacing(0);
   header->addWidget(toolbar_);
   header->addWidget(controls_);
-  header->addWidget(notice_);
+  header->addWidget(stale_label_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
@@ -55,33 +67,48 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
   refresh_timer_.setInterval(250);
   connect(&refresh_timer_, &QTimer::timeout, this, &ResultsPage::update_view);
   connect(controls_, &RunControls::start_requested, this, [this] { start_simulation(); });
-  connect(controls_, &RunControls::settings_changed, this, &ResultsPage::update_stale_notice);
+  connect(controls_, &RunControls::settings_changed, this, &ResultsPage::update_view);
   connect(&job_, &SimulationJob::result_updated, this, &ResultsPage::on_result);
   connect(&job_, &SimulationJob::failed, this, &ResultsPage::status_message);
   connect(markov_solution_view_, &ExactView::status_message, this, &ResultsPage::status_message);
   connect(markov_solution_view_, &ExactView::simulation_requested, this,
-          [this] { start_simulation(); });
-  connect(&document_, &Document::changed, this, [this] {
-    notice_->forget_edit();
-    snapshot_.result ? update_stale_notice() : update_view();
-  });
-  connect_remedies();
+          [this] { show_view(View::summary); });
+  connect(&document_, &Document::changed, this, &ResultsPage::on_design_changed);
+  connect_views();
 }
 
-void ResultsPage::connect_remedies() {
+void ResultsPage::connect_views() {
   connect(&remedies_, &Remedies::requested, this, &ResultsPage::follow_remedy);
-  connect(&remedies_, &Remedies::status_message, this, &ResultsPage::status_message);
-  connect(&remedies_, &Remedies::design_edited, this, [this](const report::Remedy& remedy) {
-    notice_->remember_edit(remedy, snapshot_);
-    start_simulation();
+  connect(&fixes_, &FixSection::changed, this, [this] {
+    if (!refresh_timer_.isActive()) refresh_timer_.start();
   });
-  connect(notice_, &ResultNotice::run_requested, this, [this] { start_simulation(); });
-  connect(notice_, &ResultNotice::undo_requested, this, [this] {
-    document_.undo_stack().undo();
-    start_simulation();
+  connect(&cut_sets_.view, &PageView::status_message, this, &ResultsPage::status_message);
+  const auto edit = [this](const QString& name) { Q_EMIT edit_element_requested(name, false); };
+  connect(result_diagram_, &ResultDrawing::edit_element_requested, this, edit);
+  connect(&fixes_, &FixSection::edit_element_requested, this, edit);
+  connect(&document_, &Document::opened, this, [this] {
+    if (snapshot_.stale_reason.isEmpty()) return;
+    snapshot_ = {};  // it is of another file
+    update_view();
   });
-  connect(result_diagram_, &ResultDrawing::edit_element_requested, this,
-          [this](const QString& name) { Q_EMIT edit_element_requested(name, false); });
+}
+
+void ResultsPage::on_design_changed() {
+  const LazilyCompiledTopologyPtr& design = document_.validated_topology();
+  if (!design || design->input_hash != simulated_topology_hash_) {
+    job_.cancel();
+    if (!snapshot_.summaries) snapshot_ = {};
+  }
+  start_if_outdated();
+  update_view();
+}
+
+void ResultsPage::start_if_outdated() {
+  const LazilyCompiledTopologyPtr& design = document_.validated_topology();
+  const bool is_known = snapshot_.result || job_.state() != SimulationJob::State::idle;
+  if (isVisible() && starts_by_itself_ && design &&
+      (!is_known || design->input_hash != simulated_topology_hash_))
+    start_simulation();
 }
 
 /// Carries out the remedies that are no edit of the design.
@@ -116,24 +143,28 @@ QWidget* ResultsPage::make_toolbar() {
   auto* toolbar = new QWidget;
   auto* row = new FlowLayout(kSpacing / 2);
   toolbar->setLayout(row);
-  const auto add_view_button = [&](View view, QString (*label)()) {
-    QPushButton* const button = make_button(ButtonRole::toggle);
-    view_buttons_.addButton(button, static_cast<int>(view));
+  const auto add_button = [&](QButtonGroup& group, View view, QString (*label)()) {
+    QPushButton* const button =
+        make_button(&group == &tab_buttons_ ? ButtonRole::toggle : ButtonRole::compact);
+    button->setCheckable(true);
+    group.addButton(button, static_cast<int>(view));
     row->addWidget(button);
     retranslator_.add_text_setter([button, label] { button->setText(label()); });
   };
   service_box_ = new QComboBox;
   service_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   row->addWidget(service_box_);
-  add_view_button(View::summary, [] { return tr("Summary"); });
-  add_view_button(View::downtime_shares, [] { return tr("Downtime by component"); });
-  add_view_button(View::spofs, [] { return tr("Single points of failure"); });
-  add_view_button(View::load, [] { return tr("Load"); });
-  add_view_button(View::diagram, [] { return tr("Diagram"); });
+  add_button(tab_buttons_, View::summary, [] { return tr("Summary"); });
+  add_button(tab_buttons_, View::downtime_shares, [] { return tr("On the diagram"); });
+  add_button(tab_buttons_, View::estimates, [] { return tr("All metrics"); });
   row->add_stretch();
-  add_view_button(View::charts, [] { return tr("Charts"); });
-  add_view_button(View::estimates, [] { return tr("All metrics"); });
-  add_view_button(View::exact, [] { return tr("Exact"); });
+  add_button(view_buttons_, View::downtime_shares, [] { return tr("Downtime"); });
+  add_button(view_buttons_, View::spofs, [] { return tr("Single points of failure"); });
+  add_button(view_buttons_, View::load, [] { return tr("Load"); });
+  add_button(view_buttons_, View::estimates, [] { return tr("Table"); });
+  add_button(view_buttons_, View::charts, [] { return tr("Charts"); });
+  add_button(view_buttons_, View::cut_sets, [] { return tr("Cut sets"); });
+  add_button(view_buttons_, View::exact, [] { return tr("Exact"); });
   settings_button_ = make_button(ButtonRole::link, "settings");
   settings_button_->setCheckable(true);
   row->addWidget(settings_button_);
@@ -151,8 +182,10 @@ QWidget* ResultsPage::make_toolbar() {
     service_box_->setAccessibleName(tr("Service"));
   });
   connect(settings_button_, &QPushButton::toggled, controls_, &RunControls::set_settings_visible);
-  connect(&view_buttons_, &QButtonGroup::idClicked, this,
-          [this](int view) { show_view(static_cast<View>(view)); });
+  for (QButtonGroup* const group : {&tab_buttons_, &view_buttons_}) {
+    connect(group, &QButtonGroup::idClicked, this,
+            [this](int view) { show_view(static_cast<View>(view)); });
+  }
   connect(service_box_, &QComboBox::currentIndexChanged, this, [this](int service) {
     snapshot_.service_index = static_cast<std::size_t>(std::max(0, service));
     update_view();
@@ -162,7 +195,13 @@ QWidget* ResultsPage::make_toolbar() {
 
 void ResultsPage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
+  start_if_outdated();
   update_view();
+}
+
+void ResultsPage::hideEvent(QHideEvent* event) {
+  QWidget::hideEvent(event);
+  fixes_.set_active(false);
 }
 
 void ResultsPage::show_view(View view) {
@@ -172,7 +211,7 @@ void ResultsPage::show_view(View view) {
 
 void ResultsPage::start_simulation_of_exactly(std::uint64_t runs) {
   start_campaign({}, [runs](const Topology& topology) {
-    Campaign campaign = RunControls::default_campaign_of_window(topology);
+    Campaign campaign = default_campaign_of_window(topology);
     campaign.runs = runs;
     return campaign;
   });
@@ -209,7 +248,7 @@ void ResultsPage::start_campaign(const SimulatedEventFilter& filter,
     summaries_ = std::make_shared<BilingualRunSummary>();
     job_.start(topology, campaign,
                make_summary_callback(summaries_, document_.load_result(), topology, filter));
-    show_view(current_view_ == View::exact ? View::summary : current_view_);
+    update_view();
   } catch (const std::exception& error) {
     settings_button_->setChecked(true);
     Q_EMIT status_message(translate_message(message_of(error)));
@@ -231,7 +270,9 @@ void ResultsPage::on_result(const std::shared_ptr<const CampaignResult>& result,
     service_box_->clear();
     for (const ServiceEstimates& s : result->estimates.services)
       service_box_->addItem(to_qstring(s.name));
-    service_box_->setCurrentIndex(std::max(0, service_box_->findText(selected)));
+    const int worst = static_cast<int>(least_available_service(result->estimates));
+    service_box_->setCurrentIndex(
+        service_box_->findText(selected) >= 0 ? service_box_->findText(selected) : worst);
     snapshot_.service_index = static_cast<std::size_t>(std::max(0, service_box_->currentIndex()));
   }
   if (is_first || is_final) {
@@ -242,67 +283,86 @@ void ResultsPage::on_result(const std::shared_ptr<const CampaignResult>& result,
   if (is_final) Q_EMIT finished();
 }
 
-void ResultsPage::update_stale_notice() {
+void ResultsPage::update_stale_reason() {
   const auto current_topology = document_.validated_topology();
-  snapshot_.stale_reason =
-      !snapshot_.result ? QString()
-      : !current_topology || current_topology->input_hash != simulated_topology_hash_
-          ? tr("Out of date: the topology has changed. Run again.")
-      : controls_->settings_fingerprint() != simulated_settings_fingerprint_
-          ? tr("Out of date: the settings have changed. Run again.")
-          : QString();
-  const bool shows_controls = toolbar_->isVisibleTo(this);
-  notice_->show_state(snapshot_, shows_controls);
-  Q_EMIT snapshot_changed();
+  snapshot_.stale_reason = !snapshot_.result   ? QString()
+                           : !current_topology ? tr("Out of date: the design now has errors.")
+                           : current_topology->input_hash != simulated_topology_hash_
+                               ? tr("Out of date: the design has changed.")
+                           : controls_->settings_fingerprint() != simulated_settings_fingerprint_
+                               ? tr("Out of date: the settings have changed. Press Start.")
+                               : QString();
+  stale_label_->setText(snapshot_.stale_reason);
+  stale_label_->setVisible(!snapshot_.stale_reason.isEmpty());
   // The findings of a stale result may not apply to the design any more.
-  const bool offers_remedies = shows_controls && snapshot_.stale_reason.isEmpty();
-  if (offers_remedies == remedies_.is_enabled()) return;
-  remedies_.set_enabled(offers_remedies);
-  update_view();
+  remedies_.set_enabled(toolbar_->isVisibleTo(this) && snapshot_.stale_reason.isEmpty());
+  Q_EMIT snapshot_changed();
+}
+
+void ResultsPage::update_view_buttons() {
+  tab_buttons_.button(static_cast<int>(tab_of(current_view_)))->setChecked(true);
+  for (QAbstractButton* const button : view_buttons_.buttons()) {
+    const auto view = static_cast<View>(view_buttons_.id(button));
+    button->setVisible(tab_of(view) == tab_of(current_view_) &&
+                       (view != View::load || view == current_view_ || has_utilisation(snapshot_)));
+    if (view == current_view_) button->setChecked(true);
+  }
+  report_button_->setEnabled(snapshot_.has_estimates() && snapshot_.summary() != nullptr &&
+                             snapshot_.stale_reason.isEmpty());
+  service_box_->setVisible(snapshot_.result && service_box_->count() > 1);
 }
 
 /// Refreshes the summary and the current view. Other views are refreshed when they are selected.
 void ResultsPage::update_view() {
-  report_button_->setEnabled(snapshot_.has_estimates() && snapshot_.summary() != nullptr);
   refresh_timer_.stop();
-  view_buttons_.button(static_cast<int>(current_view_))->setChecked(true);
-  service_box_->setVisible(snapshot_.result && service_box_->count() > 1);
   controls_->refresh_from_job_state();
-  const bool is_running = job_.state() != SimulationJob::State::idle;
-  if (!snapshot_.result && !is_running && document_.validated_topology())
+  if (!snapshot_.result && job_.state() == SimulationJob::State::idle)
     snapshot_.diagram_content = document_.diagram_content();
-  update_stale_notice();
-  const bool is_diagram_view =
-      current_view_ >= View::downtime_shares && current_view_ <= View::diagram;
+  update_stale_reason();
+  update_view_buttons();
+  const bool is_diagram_view = tab_of(current_view_) == View::downtime_shares;
   view_stack_->setCurrentIndex(is_diagram_view ? 1
-                                               : std::max(0, static_cast<int>(current_view_) - 3));
-  if (!isVisible() && !snapshot_.summaries) return;
-  if (is_diagram_view) {
+                                               : std::max(0, static_cast<int>(current_view_) - 2));
+  if (!isVisible()) return;
+  if (is_diagram_view && (snapshot_.result || document_.validated_topology())) {
     result_diagram_->show_snapshot(
         snapshot_, static_cast<ResultDrawing::ResultOverlay>(static_cast<int>(current_view_) - 1));
   } else if (current_view_ == View::charts) {
     chart_grid_->show_charts(without_repeated_breakdowns(charts()));
+  } else if (current_view_ == View::cut_sets) {
+    cut_sets_.analyse(document_.validated_topology());
   } else if (current_view_ == View::estimates) {
     populate_estimates_table(*estimates_table_, snapshot_.has_estimates()
                                                     ? result_without_symmetry_averaging_->estimates
                                                     : Assessment{});
   }
-  summary_view_->set_layout_callback([this, snapshot = snapshot_, is_running](PaintedPage& page) {
-    if (snapshot.has_estimates()) {
-      OnIncidentClick play;
-      if (remedies_.is_enabled())
-        play = [this](const Incident& row) { Q_EMIT incident_selected(row); };
-      return only_blocks_.empty() ? lay_out_result_summary(page, snapshot, remedies_, play)
-                                  : lay_out_result_blocks(page, snapshot, only_blocks_);
-    }
-    if (is_running) return;
-    const double y =
-        page.add_text(tr("How many nines will it have?"), {FontSize::headline}, {}, page.width())
-            .bottom();
-    page.add_text(tr("Press Run. nines simulates thousands of years of operation and reports the "
-                     "downtime and its causes."),
-                  {FontSize::large, &Theme::muted_text}, {0, y + kSpacing}, page.width());
-  });
+  update_summary();
+}
+
+void ResultsPage::update_summary() {
+  SummaryControls controls{
+      .remedies = remedies_, .is_expanded = is_summary_expanded_, .toggle_expanded = [this] {
+        is_summary_expanded_ = !is_summary_expanded_;
+        update_view();
+      }};
+  if (remedies_.is_enabled()) {
+    controls.play = [this](const Incident& row) { Q_EMIT incident_selected(row); };
+    if (snapshot_.summaries && starts_by_itself_) controls.fixes = &fixes_;
+  }
+  fixes_.set_active(controls.fixes != nullptr && current_view_ == View::summary);
+  const QString note = !document_.validated_topology()
+                           ? tr("There is no design without errors to simulate yet.")
+                           : QString();
+  summary_view_->set_layout_callback(
+      [this, snapshot = snapshot_, controls, note](PaintedPage& page) {
+        if (snapshot.has_estimates()) {
+          return only_blocks_.empty() ? lay_out_result_summary(page, snapshot, controls)
+                                      : lay_out_result_blocks(page, snapshot, only_blocks_);
+        }
+        page.add_text(tr("How many nines will it have?"), {FontSize::headline}, {}, page.width());
+        page.add_text(note, {FontSize::large, &Theme::muted_text}, {0, page.height() + kSpacing},
+                      page.width());
+      });
 }
 
 std::vector<Chart> ResultsPage::charts() const {

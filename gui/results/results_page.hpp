@@ -1,4 +1,4 @@
-// The Results page: starts a simulation and shows its estimates as they come in.
+// The Results page: simulates the design while it is open, and shows the estimates as they come in.
 //
 // Start reading this folder here. result_snapshot.hpp holds the data that the page's views share;
 // result_summary.hpp lays out the default view.
@@ -13,10 +13,11 @@
 #include <QTableWidget>
 
 #include "gui/charts/chart_grid.hpp"
+#include "gui/results/cut_set_view.hpp"
 #include "gui/results/exact_view.hpp"
+#include "gui/results/fix_section.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/results/result_drawing.hpp"
-#include "gui/results/result_notice.hpp"
 #include "gui/results/run_controls.hpp"
 
 namespace nines::gui {
@@ -24,17 +25,19 @@ namespace nines::gui {
 class ResultsPage final : public QWidget {
   Q_OBJECT
  public:
+  /// The second to fourth are "On the diagram", and the rest are "All metrics".
   enum class View : unsigned char {
     summary,
     downtime_shares,
     spofs,
     load,
-    diagram,
-    charts,
     estimates,
+    charts,
+    cut_sets,
     exact
   };
-  explicit ResultsPage(Document& document, QWidget* parent = nullptr);
+
+  ResultsPage(Document& document, FixFinder& fix_finder, Estimator& estimator);
 
   void start_simulation();
   /// Simulates so many plain runs. It neither reads nor changes the run controls, as a lesson
@@ -47,7 +50,11 @@ class ResultsPage final : public QWidget {
   /// Reduces the summary to the sections in `names` (see `lay_out_result_blocks`), shrunk to fit
   /// the page. With no names, the whole summary returns.
   void show_only_blocks(std::vector<std::string> names);
-  Remedies& remedies() { return remedies_; }
+  /// A lesson decides when to simulate, so that the page gives no answer away.
+  void set_starts_by_itself(bool starts) { starts_by_itself_ = starts; }
+
+  FixSection& fixes() { return fixes_; }
+  CutSetView& cut_sets() { return cut_sets_; }
   SimulationJob& job() { return job_; }
   const DisplayedSimulationResult& snapshot() const { return snapshot_; }
   /// Returns the result for export, without averaging downtime shares over equivalent components.
@@ -74,6 +81,7 @@ class ResultsPage final : public QWidget {
 
  protected:
   void showEvent(QShowEvent* event) override;
+  void hideEvent(QHideEvent* event) override;
 
  private:
   QWidget* make_toolbar();
@@ -81,17 +89,23 @@ class ResultsPage final : public QWidget {
   void start_simulation_of_at_least(std::uint64_t min_runs);
   void start_campaign(const SimulatedEventFilter& filter,
                       const std::function<Campaign(const Topology&)>& make_campaign);
-  void connect_remedies();
+  void connect_views();
+  void on_design_changed();
+  void start_if_outdated();
+  void update_view_buttons();
+  void update_summary();
   void follow_remedy(const report::Remedy& remedy);
   void on_result(const std::shared_ptr<const CampaignResult>& result, bool is_final);
   void update_view();
-  void update_stale_notice();
+  void update_stale_reason();
 
   Document& document_;
   SimulationJob job_;
   BackgroundTask report_task_;
   Retranslator retranslator_{*this};
   Remedies remedies_;
+  FixSection fixes_;
+  CutSetView cut_sets_;
   DisplayedSimulationResult snapshot_;
   std::shared_ptr<const CampaignResult> result_without_symmetry_averaging_;
   std::shared_ptr<BilingualRunSummary> summaries_;  ///< written by the worker thread
@@ -102,13 +116,16 @@ class ResultsPage final : public QWidget {
   std::vector<std::string> only_blocks_;
   QTimer refresh_timer_;
 
+  bool starts_by_itself_ = true;
+  bool is_summary_expanded_ = false;
+  QButtonGroup tab_buttons_;  ///< by their first view
   QButtonGroup view_buttons_;
   QWidget* toolbar_;
   QComboBox* service_box_ = nullptr;
   QPushButton* settings_button_ = nullptr;
   QPushButton* report_button_ = nullptr;
   RunControls* controls_;
-  ResultNotice* notice_;
+  ThemedLabel* stale_label_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
   QStackedWidget* view_stack_;
   PaintedPageView* summary_view_;
   ResultDrawing* result_diagram_;

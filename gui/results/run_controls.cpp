@@ -99,13 +99,6 @@ QWidget* RunControls::make_settings_row() {
 
 void RunControls::set_settings_visible(bool visible) { settings_row_->setVisible(visible); }
 
-Campaign RunControls::default_campaign_of_window(const Topology& topology) {
-  Campaign campaign = default_campaign(topology);
-  campaign.checks_assumptions = true;
-  campaign.threads = std::max(1U, usable_cores() - 1);  // leaves a core for the GUI thread
-  return campaign;
-}
-
 Campaign RunControls::make_campaign(const Topology& topology) const {
   Campaign campaign = default_campaign_of_window(topology);
   campaign.effort = run_count_box_->value() == 0 ? Effort::standard : Effort::fixed_runs;
@@ -142,14 +135,16 @@ void RunControls::refresh_from_job_state() {
   const double runs_done =
       result != nullptr ? static_cast<double>(result->outcome.summary.runs) : 0.0;
   const double runs_planned = result != nullptr ? static_cast<double>(result->campaign.runs) : 1.0;
-  progress_bar_->setValue(static_cast<int>(1000.0 * std::min(1.0, runs_done / runs_planned)));
   const bool end_is_unknown = runs_done >= runs_planned;
+  progress_bar_->setMaximum(end_is_unknown && !is_idle ? 0 : 1000);
+  progress_bar_->setValue(static_cast<int>(1000.0 * std::min(1.0, runs_done / runs_planned)));
   progress_label_->setText(
       runs_done == 0 ? tr("compiling…")
       : state == SimulationJob::State::paused
           ? tr("paused at %1 runs").arg(format_rounded_integer(runs_done))
       : end_is_unknown
-          ? tr("provisional: %1 runs").arg(format_rounded_integer(runs_done))
+          ? tr("provisional: %1 runs; now sampling rare events and checking assumptions")
+                .arg(format_rounded_integer(runs_done))
           : tr("provisional: %1 runs, %2 left")
                 .arg(format_rounded_integer(runs_done),
                      format_duration(job_.elapsed_s() * (runs_planned - runs_done) / runs_done)));

@@ -18,7 +18,6 @@ class RunControls final : public QWidget {
  public:
   RunControls(SimulationJob& job, const DisplayedSimulationResult& snapshot);
 
-  static Campaign default_campaign_of_window(const Topology& topology);
   /// Returns the run count, horizon and seed as set. Throws std::runtime_error on a bad horizon.
   Campaign make_campaign(const Topology& topology) const;
   SimulatedEventFilter trim_options() const {

@@ -95,24 +95,15 @@ double add_verdict(PaintedPage& page, PageColumn column, const report::Objective
       .bottom();
 }
 
-/// Adds the verdicts, and the button for a missing input. Returns the bottom y.
-double add_objectives(PaintedPage& page, PageColumn column, const report::KeyFigure& figure,
-                      Remedies* remedies) {
+double add_objectives(PaintedPage& page, PageColumn column, const report::KeyFigure& figure) {
   for (const report::ObjectiveVerdict& verdict : figure.verdicts)
     column.y = add_verdict(page, column, verdict) + 2;
-  if (remedies == nullptr || !figure.missing_input) return column.y;
-  std::optional<PaintedPage::Button> button = remedies->button_for(*figure.missing_input);
-  // Below a verdict, a link to one more objective would only make all three panels taller.
-  if (!button || (button->role == ButtonRole::link && !figure.verdicts.empty())) return column.y;
-  const bool is_link = button->role == ButtonRole::link;
-  const QPointF position(is_link ? column.x - kSpacing : column.x,
-                         is_link ? column.y - 4 : column.y);
-  return page.add_button(std::move(*button), position).bottom() - (is_link ? 2 : -2);
+  return column.y;
 }
 
 /// Adds the contents of panels that stand side by side. Returns their common bottom y.
 double add_panel_contents(PaintedPage& page, double y, std::span<const report::KeyFigure> figures,
-                          double panel_width, FontSize number_size, Remedies* remedies) {
+                          double panel_width, FontSize number_size) {
   const auto column_at = [&](std::size_t i, double top) {
     return PageColumn{static_cast<double>(i) * (panel_width + kPanelGap) + kPanelPadding, top,
                       panel_width - 2 * kPanelPadding};
@@ -125,16 +116,14 @@ double add_panel_contents(PaintedPage& page, double y, std::span<const report::K
   const double objectives_top = figures_bottom + kSpacing;
   double bottom = objectives_top;
   for (std::size_t i = 0; i < figures.size(); ++i) {
-    bottom =
-        std::max(bottom, add_objectives(page, column_at(i, objectives_top), figures[i], remedies));
+    bottom = std::max(bottom, add_objectives(page, column_at(i, objectives_top), figures[i]));
   }
   return bottom + (bottom > objectives_top ? 10 : 4);
 }
 
 }  // namespace
 
-double add_stat_panels(PaintedPage& page, double y, std::span<const report::KeyFigure> figures,
-                       Remedies* remedies) {
+double add_stat_panels(PaintedPage& page, double y, std::span<const report::KeyFigure> figures) {
   const auto total = static_cast<double>(figures.size());
   const double shared_width = (page.width() + kPanelGap) / total - kPanelGap;
   const std::size_t per_row = shared_width >= kMinPanelWidth ? figures.size() : 1;
@@ -144,12 +133,12 @@ double add_stat_panels(PaintedPage& page, double y, std::span<const report::KeyF
     const std::span row = figures.subspan(first, per_row);
     // The backgrounds must be painted first, so measure the contents on a scratch page.
     PaintedPage scratch(page.theme(), page.width());
-    const double height = add_panel_contents(scratch, 0, row, width, number_size, remedies);
+    const double height = add_panel_contents(scratch, 0, row, width, number_size);
     for (std::size_t i = 0; i < per_row; ++i) {
       const QRectF box(static_cast<double>(i) * (width + kPanelGap), y, width, height);
       page.add_rounded_rect(box, page.theme().background);
     }
-    y = add_panel_contents(page, y, row, width, number_size, remedies) + kSpacing;
+    y = add_panel_contents(page, y, row, width, number_size) + kSpacing;
   }
   return y - kSpacing;
 }

@@ -14,8 +14,7 @@
 namespace nines::gui {
 namespace {
 
-constexpr PaintedPage::TextStyle kSubtitleStyle{FontSize::body, &Theme::muted_text};
-constexpr PaintedPage::TextStyle kCaptionStyle{FontSize::caption, &Theme::muted_text};
+constexpr PaintedPage::TextStyle kSubtitleStyle{FontSize::caption, &Theme::muted_text};
 constexpr double kHeadingGap = 12.0;
 constexpr std::array kRoundTimes_s{0.1,     1.0,     5.0,      10.0,     30.0,   60.0,
                                    300.0,   600.0,   1800.0,   3600.0,   7200.0, 14400.0,
@@ -27,6 +26,26 @@ double add_heading(PaintedPage& page, PageColumn column, const QString& title,
       page.add_text(title, {FontSize::heading}, {column.x, column.y}, column.width).bottom();
   return page.add_text(subtitle, kSubtitleStyle, {column.x, y}, column.width).bottom() +
          kHeadingGap;
+}
+
+/// Returns false if the runs of the two designs cannot share an axis.
+bool add_curve_with_fix(const DesignFigures& fixed, const DisplayedSimulationResult& snapshot,
+                        report::Chart& chart) {
+  const auto& services = fixed.result->estimates.services;
+  const auto service =
+      std::ranges::find(services, snapshot.service_estimates().name, &ServiceEstimates::name);
+  if (service == services.end() ||
+      fixed.result->campaign.horizon_s != snapshot.result->campaign.horizon_s)
+    return false;
+  const report::Chart other = report::make_downtime_exceedance_chart(
+      fixed.report(), ui_language(), static_cast<std::size_t>(service - services.begin()));
+  if (other.lines.empty()) return false;
+  const double least_s = chart.x.min.value_or(chart.lines.front().points.front().x);
+  report::LineSeries& line = chart.lines.emplace_back(other.lines.front());
+  std::erase_if(line.points, [&](const auto& point) { return point.x < least_s; });
+  line.color = SeriesColor::good;
+  line.is_dashed = true;
+  return !line.points.empty();
 }
 
 double add_downtime_curve(PaintedPage& page, PageColumn column, const report::Chart& chart) {
@@ -50,53 +69,47 @@ QString as_sentence_start(const std::string& text, const Topology& topology) {
 }
 
 double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,
-                             const report::DowntimeBreakdown& breakdown,
-                             std::optional<PaintedPage::Button> first_row_button) {
-  constexpr double kShareWidth = 72.0;
-  constexpr double kRangeWidth = 88.0;
+                             const report::DowntimeBreakdown& breakdown) {
+  constexpr double kShareWidth = 68.0;
+  constexpr double kRangeWidth = 72.0;
   double y = add_heading(page, column, to_qstring(breakdown.title), to_qstring(breakdown.subtitle));
-  double max_share = 0.0;
-  for (const report::LabelledDowntimeCause& cause : breakdown.shares)
-    max_share = std::max(max_share, cause.share.value);
   const double x = column.x + kShareWidth;
-  const double full_bar_width =
-      (column.width - kShareWidth - kRangeWidth) * std::min(1.0, 0.5 + max_share) / max_share;
+  const double width = column.width - kShareWidth;
   for (const report::LabelledDowntimeCause& cause : breakdown.shares) {
     const Estimate& share = cause.share;
     page.add_text(format_whole_percent(share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight},
                   {column.x - 12, y - 2}, kShareWidth);
+    const std::size_t heat_level = report::heat_level_of_share(share.value);
+    if (heat_level > 0 && share.low < 1.0) {
+      const double high = std::ceil(100.0 * std::min(1.0, share.high)) / 100.0;
+      page.add_text(format_range(QString::number(std::floor(100.0 * share.low)),
+                                 format_value(high, DisplayUnit::percent)),
+                    {FontSize::caption, &Theme::muted_text, FontWeight::normal, Qt::AlignRight},
+                    {x, y + 2}, width);
+    }
     y = page.add_text(as_sentence_start(cause.label, topology) + ": " + to_qstring(cause.downtime),
-                      {FontSize::large}, {x, y}, column.width - kShareWidth)
+                      {}, {x, y}, width - kRangeWidth)
             .bottom() +
         2;
-    const double width = std::max(2.0, full_bar_width * share.value);
-    const std::size_t heat_level = report::heat_level_of_share(share.value);
-    page.add_filled_rect({x, y, width, 16},
+    page.add_filled_rect({x, y, width, 12}, page.theme().background);
+    page.add_filled_rect({x, y, std::max(2.0, width * share.value), 12},
                          page.theme().color_of(report::color_for_heat_level(heat_level)));
-    const QString low = QString::number(std::floor(100.0 * share.low));
-    const double high = std::ceil(100.0 * std::min(1.0, share.high)) / 100.0;
-    if (heat_level > 0 && share.low < 1.0) {
-      page.add_text(format_range(low, format_value(high, DisplayUnit::percent)), kCaptionStyle,
-                    {x + width + 8, y}, kRangeWidth);
-    }
-    y += 16;
-    if (auto button = std::exchange(first_row_button, std::nullopt))
-      y = page.add_button(std::move(*button), {x, y + kSpacing}).bottom();
-    y += 12;
+    y += 24;
   }
   return y - 12;
 }
 
 double add_downtime_section(PaintedPage& page, PageColumn column,
-                            const DisplayedSimulationResult& snapshot) {
+                            const DisplayedSimulationResult& snapshot,
+                            const DesignFiguresPtr& with_fix) {
   const ServiceEstimates& s = snapshot.service_estimates();
   const bool is_yearly = snapshot.report().has_one_year_runs();
   const QString run_count =
       format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
-  const report::Chart chart = report::make_downtime_exceedance_chart(
-      snapshot.report(), ui_language(), snapshot.service_index);
+  report::Chart chart = report::make_downtime_exceedance_chart(snapshot.report(), ui_language(),
+                                                               snapshot.service_index);
   QString subtitle = is_yearly ? Results::tr("distribution over %1 simulated years").arg(run_count)
                                : Results::tr("distribution over %1 runs").arg(run_count);
   const bool has_curve = !outages_are_rare && !chart.empty();
@@ -105,15 +118,17 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
                          : Results::tr("most runs have no outage");
   } else if (has_curve) {
     subtitle = to_qstring(chart.y.title + "; " + chart.subtitle);
+    if (with_fix && add_curve_with_fix(*with_fix, snapshot, chart))
+      subtitle += Results::tr("; dotted: with the first fix");
   }
   double y = add_heading(page, column, to_qstring(chart.title), subtitle);
   const auto add_line = [&](const QString& one_in, const QString& description) {
     const QString frequency =
         (is_yearly ? Results::tr("1 year in %1") : Results::tr("1 run in %1")).arg(one_in);
     const double label_width =
-        std::max(152.0, PaintedPage::text_width(frequency, {FontSize::large}) + 16);
-    page.add_text(frequency, {FontSize::large, &Theme::muted_text}, {column.x, y}, label_width);
-    y = page.add_text(description, {FontSize::large}, {column.x + label_width, y},
+        std::max(112.0, PaintedPage::text_width(frequency, {FontSize::body}) + 16);
+    page.add_text(frequency, {FontSize::body, &Theme::muted_text}, {column.x, y}, label_width);
+    y = page.add_text(description, {FontSize::body}, {column.x + label_width, y},
                       column.width - label_width)
             .bottom();
   };

@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include "gui/live/estimator.hpp"
+#include "gui/pages/page_layout.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/painted_page.hpp"
 #include "studies/report/charts/result_charts.hpp"
@@ -15,22 +17,16 @@ struct Results {
   Q_DECLARE_TR_FUNCTIONS(Results)
 };
 
-/// The top left corner and the width of an area on a `PaintedPage`.
-struct PageColumn {
-  double x = 0.0;
-  double y = 0.0;
-  double width = 0.0;
-};
-
 /// Capitalises English `text`, unless it starts with a name from the topology.
 QString as_sentence_start(const std::string& text, const Topology& topology);
 
-/// Adds a bar for each share, and `first_row_button` below the first one.
+/// Adds a bar for each share.
 double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,
-                             const report::DowntimeBreakdown& breakdown,
-                             std::optional<PaintedPage::Button> first_row_button = std::nullopt);
+                             const report::DowntimeBreakdown& breakdown);
+/// The curve of `with_fix`, if any, is dashed.
 double add_downtime_section(PaintedPage& page, PageColumn column,
-                            const DisplayedSimulationResult& snapshot);
+                            const DisplayedSimulationResult& snapshot,
+                            const DesignFiguresPtr& with_fix = nullptr);
 double add_years_section(PaintedPage& page, PageColumn column,
                          const DisplayedSimulationResult& snapshot);
 /// Returns true if the runs without rare-event sampling saw enough outages to chart their lengths.

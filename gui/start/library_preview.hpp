@@ -24,8 +24,6 @@ LibraryTopologyDescription read_library_description(const QString& name);
 /// Returns the heading for a `LibraryEntry::topic` in the current UI language.
 QString library_topic_title(const std::string& topic);
 
-/// A drawing needs a working system, so a starter that owns nothing gets its cheapest order.
-LoadResult load_example(const QString& name);
 /// Returns null if the file has errors.
 std::shared_ptr<const Topology> load_library_topology(const QString& name);
 

@@ -16,6 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
+#include "studies/report/charts/sweep_answer.hpp"
 #include "studies/sweeps/design_cache.hpp"
 #include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/editing/operations/editable_document.hpp"
@@ -55,6 +56,9 @@ StudiesPage::StudiesPage() {
   splitter->setSizes({5000, 1000});
   auto* const content = new QVBoxLayout(content_);
   content->setContentsMargins(0, 0, 0, 0);
+  answer_->setObjectName("study-answer");
+  answer_->setWordWrap(true);
+  content->addWidget(answer_);
   content->addLayout(choices);
   content->addWidget(splitter, 1);
   status_->setWordWrap(true);
@@ -90,7 +94,7 @@ QLayout* StudiesPage::make_toolbar() {
   row->addWidget(title_, 1);
   row->addWidget(progress_);
   for (QWidget* const button :
-       {examples_button_, open_button_, save_button_, export_button_, stop_button_})
+       {examples_button_, open_button_, save_button_, export_button_, stop_button_, new_button_})
     row->addWidget(button);
   connect(open_button_, &QPushButton::clicked, this, [this] {
     const QString path =
@@ -101,6 +105,8 @@ QLayout* StudiesPage::make_toolbar() {
   connect(save_button_, &QPushButton::clicked, this, [this] {
     save_with_dialog("sweep.yaml", tr("Studies (*.yaml)"), &StudiesPage::save_study);
   });
+  connect(new_button_, &QPushButton::clicked, this,
+          [this] { Q_EMIT new_study_requested(new_button_); });
   connect(export_button_, &QPushButton::clicked, this, &StudiesPage::prompt_export);
   examples_button_->setCheckable(true);
   connect(examples_button_, &QPushButton::clicked, this, &StudiesPage::update_toolbar);
@@ -152,10 +158,9 @@ void StudiesPage::run_sweep(LoadedStudy sweep) {
 void StudiesPage::update_toolbar() {
   const int total = results_ ? static_cast<int>(results_->statuses.size()) : 0;
   const int done = results_ ? static_cast<int>(results_->done_count()) : 0;
-  QString status = job_.is_running()
-                       ? tr("Loading…")
-                       : tr("Click an example to run it, or open a study or a store. Or "
-                            "right-click a number of the design, and choose “Vary this…”.");
+  QString status = job_.is_running() ? tr("Loading…")
+                                     : tr("New study varies one input of the open design, and "
+                                          "draws the curve. Or click an example to run it.");
   if (results_) {
     status =
         tr("Designs finished: %1 of %2. Click a point to open its design.").arg(done).arg(total);
@@ -178,6 +183,7 @@ void StudiesPage::update_toolbar() {
   progress_->setRange(0, total);
   progress_->setValue(done);
   open_button_->setText(results_ ? tr("Open…") : tr("Open a study or store…"));
+  new_button_->setText(tr("New study…"));
   save_button_->setText(tr("Save as a study…"));
   save_button_->setVisible(is_unsaved_sweep_);
   export_button_->setText(tr("Export…"));
@@ -247,6 +253,7 @@ void StudiesPage::update_table() {
 
 void StudiesPage::update_chart() {
   shown_chart_ = {};
+  answer_->clear();
   if (results_ && results_->columns.contains(measure())) {
     const std::vector<report::SweepChartKind> kinds =
         report::suitable_chart_kinds(results_->study());
@@ -261,6 +268,8 @@ void StudiesPage::update_chart() {
     y_box_->setVisible(view.y_factor.has_value());
     shown_chart_ = report::make_sweep_chart(results_->study(), results_->columns.at(view.measure),
                                             view, ui_language());
+    if (view.kind != report::SweepChartKind::tornado)
+      answer_->setText(to_qstring(sweep_answer(ui_localiser(), *results_, view, shown_chart_)));
   }
   chart_view_->show_chart(shown_chart_.chart);
 }

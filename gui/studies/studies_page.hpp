@@ -37,6 +37,8 @@ class StudiesPage final : public QWidget {
   const report::SweepChart& shown_chart() const { return shown_chart_; }
 
  Q_SIGNALS:
+  /// `anchor` is the button below which to offer the inputs.
+  void new_study_requested(QWidget* anchor);
   void open_design_requested(const QString& yaml, const QString& file_name);
   void status_message(const QString& text);
 
@@ -63,8 +65,10 @@ class StudiesPage final : public QWidget {
   void export_results(const QString& path);
 
   ThemedLabel* title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
+  ThemedLabel* answer_ = new ThemedLabel(FontSize::heading);
   ThemedLabel* status_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   QProgressBar* progress_ = new QProgressBar;
+  QPushButton* new_button_ = make_button(ButtonRole::primary, "study-new");
   QPushButton* open_button_ = make_button(ButtonRole::link, "study-open");
   QPushButton* save_button_ = make_button(ButtonRole::link, "study-save");
   QPushButton* export_button_ = make_button(ButtonRole::normal, "study-export");

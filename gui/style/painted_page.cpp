@@ -69,6 +69,10 @@ double PaintedPage::text_width(const QString& text, const TextStyle& style) {
   return QFontMetricsF(font_of(style)).horizontalAdvance(text);
 }
 
+QString PaintedPage::elided(const QString& text, const TextStyle& style, double width) {
+  return QFontMetricsF(font_of(style)).elidedText(text, Qt::ElideRight, width);
+}
+
 double PaintedPage::button_width(const QString& text, ButtonRole role) {
   return role == ButtonRole::link ? text_width(text, {}) + 2 * kSpacing
                                   : text_width(text, {.weight = FontWeight::bold}) + 4 * kSpacing;
@@ -135,7 +139,8 @@ void PaintedPage::add_rounded_rect(const QRectF& box, const QColor& color) {
 void PaintedPage::add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color) {
   add_custom_drawing(box,
                      [glyph, box, glyph_color = theme_->*color, &t = *theme_](QPainter& painter) {
-                       painter.setPen(QPen(glyph_color, std::max(1.5, box.width() / 20)));
+                       painter.setPen(QPen(glyph_color, std::max(1.5, box.width() / 20),
+                                           glyph == Glyph::none ? Qt::DotLine : Qt::SolidLine));
                        painter.setBrush(glyph == Glyph::cross ? QBrush(glyph_color) : QBrush());
                        painter.drawEllipse(box.adjusted(1, 1, -1, -1));
                        const double inset = 0.27 * box.width();

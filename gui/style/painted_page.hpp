@@ -55,6 +55,7 @@ class PaintedPage {
   double width() const { return width_; }
   double height() const { return height_; }
   static double text_width(const QString& text, const TextStyle& style);
+  static QString elided(const QString& text, const TextStyle& style, double width);
   static double button_width(const QString& text, ButtonRole role = ButtonRole::outline);
 
   /// Adds `text`, wrapped at spaces to `width`. Returns the bounding box of the wrapped lines.
@@ -65,7 +66,7 @@ class PaintedPage {
   void add_horizontal_rule(QPointF position, double width) {
     add_filled_rect({position, QSizeF(width, 1)}, theme_->divider);
   }
-  /// Adds `glyph` inside a circle. The circle is filled for `Glyph::cross`.
+  /// Adds `glyph` inside a circle. The circle is filled for `Glyph::cross`, and dashed for none.
   void add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color);
   void add_custom_drawing(const QRectF& box, std::function<void(QPainter&)> paint);
   void add_hotspot(const QRectF& box, const QString& tooltip, std::function<void()> on_click = {}) {

@@ -17,36 +17,6 @@
     </message>
 </context>
 <context>
-    <name>PageFile</name>
-    <message>
-        <source>The file name must end in .pdf or .html.</source>
-        <translation>파일 이름은 .pdf 또는 .html로 끝나야 합니다.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PageView</name>
-    <message>
-        <source>Copy as text</source>
-        <translation>텍스트로 복사</translation>
-    </message>
-    <message>
-        <source>Save as PDF or HTML…</source>
-        <translation>PDF 또는 HTML로 저장…</translation>
-    </message>
-    <message>
-        <source>Copied.</source>
-        <translation>복사했습니다.</translation>
-    </message>
-    <message>
-        <source>Save the page</source>
-        <translation>페이지 저장</translation>
-    </message>
-    <message>
-        <source>Saved %1.</source>
-        <translation>%1에 저장했습니다.</translation>
-    </message>
-</context>
-<context>
     <name>Charts</name>
     <message>
         <source>Images (*.png *.svg *.pdf)</source>
@@ -63,10 +33,6 @@
 </context>
 <context>
     <name>Comparing</name>
-    <message>
-        <source>Data lost for good</source>
-        <translation>데이터 영구 손실</translation>
-    </message>
     <message>
         <source>in-sync set</source>
         <translation>동기화 집합</translation>
@@ -88,76 +54,8 @@
         <translation>비동기</translation>
     </message>
     <message>
-        <source>Replaces the open design. You can undo this.</source>
-        <translation>열린 설계를 이 설계로 바꿉니다. 실행 취소할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Keep this one</source>
-        <translation>이 설계 채택</translation>
-    </message>
-    <message>
-        <source>Current design</source>
-        <translation>현재 설계</translation>
-    </message>
-    <message>
-        <source>All designs used common random numbers: components with the same name fail at the same times.</source>
-        <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 구성 요소는 같은 시각에 고장 났습니다.</translation>
-    </message>
-    <message>
-        <source>%1: lost writes per year go from %2 to %3.</source>
-        <translation>%1: 유실된 쓰기가 연간 %2건에서 %3건이 됩니다.</translation>
-    </message>
-    <message>
-        <source>%1: lost writes per run go from %2 to %3.</source>
-        <translation>%1: 유실된 쓰기가 실행당 %2건에서 %3건이 됩니다.</translation>
-    </message>
-    <message>
         <source>%1: %2 replication instead of %3.</source>
         <translation>%1: %3 복제 대신 %2 복제.</translation>
-    </message>
-    <message>
-        <source>no difference</source>
-        <translation>차이 없음</translation>
-    </message>
-    <message>
-        <source>not significant</source>
-        <translation>유의하지 않음</translation>
-    </message>
-    <message>
-        <source>Compare two designs under the same random failures.</source>
-        <translation>같은 난수로 두 설계를 비교합니다.</translation>
-    </message>
-    <message>
-        <source>Which design has less downtime?</source>
-        <translation>어느 설계의 중단 시간이 더 짧을까요?</translation>
-    </message>
-    <message>
-        <source>No significant difference in downtime after %1 simulated years.</source>
-        <translation>%1년을 시뮬레이션했지만 중단 시간의 차이는 드러나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has the least downtime, %3 per run.</source>
-        <translation>%1: %2 중단 시간이 실행당 %3 수준으로 가장 짧습니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has the least downtime, %3 per year.</source>
-        <translation>%1: %2 중단 시간이 연간 %3 수준으로 가장 짧습니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has %3 more downtime per run.</source>
-        <translation>%1: %2 중단 시간이 실행당 %3 더 깁니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has %3 less downtime per run.</source>
-        <translation>%1: %2 중단 시간이 실행당 %3 더 짧습니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has %3 more downtime per year.</source>
-        <translation>%1: %2 중단 시간이 연간 %3 더 깁니다.</translation>
-    </message>
-    <message>
-        <source>%1: %2 has %3 less downtime per year.</source>
-        <translation>%1: %2 중단 시간이 연간 %3 더 짧습니다.</translation>
     </message>
     <message>
         <source>Removed: %1.</source>
@@ -184,54 +82,12 @@
         <translation>해소된 단일 장애점: %1.</translation>
     </message>
     <message>
-        <source>More requests fail than its downtime alone would explain.</source>
-        <translation>중단 시간으로 설명되는 것보다 많은 요청이 실패합니다.</translation>
-    </message>
-    <message>
-        <source>Add a design</source>
-        <translation>설계 추가</translation>
-    </message>
-    <message>
-        <source>What changed</source>
-        <translation>차이점</translation>
-    </message>
-    <message>
-        <source>Right-click a component in the diagram and choose What if, or add a file or a library topology.</source>
-        <translation>구성도의 구성 요소를 오른쪽 클릭해 &apos;가정 분석&apos;을 고르거나, 파일이나 라이브러리의 토폴로지를 추가하세요.</translation>
-    </message>
-    <message>
         <source>Nines</source>
         <translation>나인</translation>
     </message>
     <message>
-        <source>Largest cause</source>
-        <translation>최대 원인</translation>
-    </message>
-    <message>
         <source>Write latency</source>
         <translation>쓰기 지연 시간</translation>
-    </message>
-    <message>
-        <source>%1 nines</source>
-        <translation>%1 나인</translation>
-    </message>
-    <message>
-        <source>Draw a design first, or add a file or a library topology.</source>
-        <translation>먼저 설계를 그리거나, 파일이나 라이브러리의 토폴로지를 추가하세요.</translation>
-    </message>
-    <message>
-        <source>%1 more</source>
-        <comment>than in the first design</comment>
-        <translation>%1 증가</translation>
-    </message>
-    <message>
-        <source>%1 less</source>
-        <comment>than in the first design</comment>
-        <translation>%1 감소</translation>
-    </message>
-    <message>
-        <source>Statistically tied for the least downtime: %1.</source>
-        <translation>중단 시간이 가장 짧고 서로 구별되지 않는 설계: %1.</translation>
     </message>
     <message>
         <source>The designs are identical.</source>
@@ -246,8 +102,136 @@
         <translation>그 밖에 다른 값: %1개</translation>
     </message>
     <message>
-        <source>%1, and the difference from the first design</source>
-        <translation>%1, 첫 번째 설계와의 차이</translation>
+        <source>Before</source>
+        <translation>변경 전</translation>
+    </message>
+    <message>
+        <source>After</source>
+        <translation>변경 후</translation>
+    </message>
+    <message>
+        <source>The downtime of %1</source>
+        <translation>%1의 중단 시간</translation>
+    </message>
+    <message>
+        <source>The downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>a run</source>
+        <translation>실행당</translation>
+    </message>
+    <message>
+        <source>a year</source>
+        <translation>연간</translation>
+    </message>
+    <message>
+        <source>%1 shows no clear change: %2 %3.</source>
+        <translation>%1에 뚜렷한 변화가 없습니다: %3 %2.</translation>
+    </message>
+    <message>
+        <source>%1 falls from %2 to %3 %4.</source>
+        <translation>%1이(가) %4 %2에서 %3(으)로 줄어듭니다.</translation>
+    </message>
+    <message>
+        <source>%1 rises from %2 to %3 %4.</source>
+        <translation>%1이(가) %4 %2에서 %3(으)로 늘어납니다.</translation>
+    </message>
+    <message>
+        <source>Data lost for good. Before: %1. After: %2.</source>
+        <translation>데이터 영구 유실. 변경 전: %1. 변경 후: %2.</translation>
+    </message>
+    <message>
+        <source>met</source>
+        <translation>충족</translation>
+    </message>
+    <message>
+        <source>not sure</source>
+        <translation>불확실</translation>
+    </message>
+    <message>
+        <source>missed</source>
+        <translation>미달</translation>
+    </message>
+    <message>
+        <source>now missed</source>
+        <translation>이제 미달</translation>
+    </message>
+    <message>
+        <source>now met</source>
+        <translation>이제 충족</translation>
+    </message>
+    <message>
+        <source>It has no service named %1. Services are matched by name.</source>
+        <translation>%1 서비스가 없습니다. 서비스는 이름으로 맞춰 비교합니다.</translation>
+    </message>
+    <message>
+        <source>It is priced in %1, not in %2, so the costs are not compared.</source>
+        <translation>통화가 달라(%1, %2) 비용은 비교하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Misses %1.</source>
+        <translation>미달: %1.</translation>
+    </message>
+    <message>
+        <source>Meets %1.</source>
+        <translation>충족: %1.</translation>
+    </message>
+    <message>
+        <source>No single point of failure.</source>
+        <translation>단일 장애점이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Single points of failure: %1.</source>
+        <translation>단일 장애점: %1.</translation>
+    </message>
+    <message>
+        <source>Simulating both designs…</source>
+        <translation>두 설계를 시뮬레이션하는 중…</translation>
+    </message>
+    <message>
+        <source>The designs have no service in common.</source>
+        <translation>두 설계에 공통된 서비스가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>차이</translation>
+    </message>
+    <message>
+        <source>Rough figures, still being refined.</source>
+        <translation>대략적인 수치이며, 계속 계산하고 있습니다.</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>버전</translation>
+    </message>
+    <message>
+        <source>Also</source>
+        <translation>참고</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>Gain</source>
+        <translation>효과</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>되돌리기</translation>
+    </message>
+    <message>
+        <source>Added %1</source>
+        <translation>%1 추가</translation>
+    </message>
+    <message>
+        <source>Removed %1</source>
+        <translation>%1 제거</translation>
     </message>
 </context>
 <context>
@@ -267,6 +251,29 @@
     <message>
         <source>%1 of %2 %3</source>
         <translation>%2개 중 %1개 %3</translation>
+    </message>
+</context>
+<context>
+    <name>FigureText</name>
+    <message>
+        <source>no change</source>
+        <translation>변화 없음</translation>
+    </message>
+    <message>
+        <source>unclear</source>
+        <translation>불확실</translation>
+    </message>
+    <message>
+        <source>under %1 either way</source>
+        <translation>차이는 %1 미만</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 증가</translation>
+    </message>
+    <message>
+        <source>%1 less</source>
+        <translation>%1 감소</translation>
     </message>
 </context>
 <context>
@@ -415,402 +422,45 @@
     </message>
 </context>
 <context>
-    <name>Planning</name>
+    <name>PageFile</name>
     <message>
-        <source>Misses on a rare event</source>
-        <translation>드문 이벤트에서 미달</translation>
+        <source>The file name must end in .pdf or .html.</source>
+        <translation>파일 이름은 .pdf 또는 .html로 끝나야 합니다.</translation>
     </message>
+</context>
+<context>
+    <name>Planning</name>
     <message>
         <source>“%1” is not an amount in %2. Enter a number, such as 400.</source>
         <translation>‘%1’ 값은 %2 금액이 아닙니다. 400처럼 숫자를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a whole number from 1 to %2.</source>
-        <translation>‘%1’ 값은 1~%2 사이의 정수가 아닙니다.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a rate. Enter a number, such as 20.</source>
-        <translation>‘%1’ 값은 초당 건수가 아닙니다. 20처럼 숫자를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a number of years. Enter a number, such as 5.</source>
-        <translation>‘%1’ 값은 연수가 아닙니다. 5처럼 숫자를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a number above 0.</source>
-        <translation>‘%1’ 값은 0보다 큰 숫자가 아닙니다.</translation>
-    </message>
-    <message>
-        <source>“%1” cannot be used here. Expected: %2.</source>
-        <translation>‘%1’ 값은 여기에 쓸 수 없습니다. 필요한 값: %2.</translation>
-    </message>
-    <message>
-        <source>price</source>
-        <translation>가격</translation>
-    </message>
-    <message>
-        <source>e.g. %1</source>
-        <translation>예: %1</translation>
-    </message>
-    <message>
-        <source>Writes per second of %1</source>
-        <translation>%1 초당 쓰기 수</translation>
-    </message>
-    <message>
-        <source>Writes per second</source>
-        <translation>초당 쓰기 수</translation>
-    </message>
-    <message>
-        <source>Writes lost at once (RPO)</source>
-        <translation>장애당 쓰기 유실(RPO)</translation>
-    </message>
-    <message>
-        <source>With or without %1</source>
-        <translation>%1 포함 여부</translation>
-    </message>
-    <message>
-        <source>With losses</source>
-        <translation>손실 포함</translation>
     </message>
     <message>
         <source>What should we buy?</source>
         <translation>무엇을 구매할까요?</translation>
     </message>
     <message>
-        <source>What a design must meet. Saved with the design.</source>
-        <translation>반드시 충족해야 할 조건이며 설계와 함께 저장됩니다.</translation>
-    </message>
-    <message>
-        <source>Verdict</source>
-        <translation>판정</translation>
-    </message>
-    <message>
-        <source>This group cannot have %1 members.</source>
-        <translation>이 그룹은 구성원을 %1개로 할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The service cannot run without this part.</source>
-        <translation>이 구성 요소가 없으면 서비스가 동작하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The search was stopped before all inputs were tested.</source>
-        <translation>모든 입력값을 확인하기 전에 탐색을 정지했습니다.</translation>
-    </message>
-    <message>
-        <source>The salvage value cannot be higher than the purchase price.</source>
-        <translation>잔존 가치는 구매 가격보다 높을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>The report lists all inputs.</source>
-        <translation>모든 입력값은 보고서에 있습니다.</translation>
-    </message>
-    <message>
-        <source>The options make more than %1 designs. Turn some off, or list fewer values.</source>
-        <translation>조합이 %1개를 넘습니다. 선택지를 일부 해제하거나 값을 줄이세요.</translation>
-    </message>
-    <message>
-        <source>The group's other settings do not allow both modes.</source>
-        <translation>그룹의 다른 설정 때문에 두 복제 방식을 모두 쓸 수는 없습니다.</translation>
-    </message>
-    <message>
-        <source>The file shares this value with others, so it can be changed only in the YAML tab.</source>
-        <translation>파일에서 다른 항목과 공유하는 값이므로 YAML 탭에서만 바꿀 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>The design has errors. Fix them on the Design page first.</source>
-        <translation>설계에 오류가 있습니다. ‘설계’ 탭에서 먼저 고치세요.</translation>
-    </message>
-    <message>
-        <source>The cost of a lost write and the RPO need this rate.</source>
-        <translation>쓰기 유실 비용과 RPO를 계산하려면 이 값이 필요합니다.</translation>
-    </message>
-    <message>
-        <source>Set %1</source>
-        <translation>%1 설정</translation>
-    </message>
-    <message>
-        <source>Selected design</source>
-        <translation>선택한 안</translation>
-    </message>
-    <message>
-        <source>Salvage value of %1</source>
-        <translation>%1 잔존 가치</translation>
-    </message>
-    <message>
-        <source>Salvage value (%1)</source>
-        <translation>잔존 가치(%1)</translation>
-    </message>
-    <message>
-        <source>Running (%1/month)</source>
-        <translation>월 운영비(%1)</translation>
-    </message>
-    <message>
         <source>Recommendation</source>
         <translation>권고안</translation>
-    </message>
-    <message>
-        <source>Purchase price of %1</source>
-        <translation>%1 구매 가격</translation>
-    </message>
-    <message>
-        <source>Purchase (%1)</source>
-        <translation>구매 가격(%1)</translation>
-    </message>
-    <message>
-        <source>Price the members one by one</source>
-        <translation>구성원별로 가격 입력</translation>
-    </message>
-    <message>
-        <source>Planning period (years)</source>
-        <translation>계획 기간(년)</translation>
-    </message>
-    <message>
-        <source>Per unit, and saved with the design. An empty field costs nothing.</source>
-        <translation>한 대당 가격이며 설계와 함께 저장됩니다. 빈칸은 비용 0으로 계산합니다.</translation>
-    </message>
-    <message>
-        <source>Optional. The cheapest design is chosen with these costs included.</source>
-        <translation>선택 사항입니다. 이 비용까지 합쳐서 가장 저렴한 안을 고릅니다.</translation>
-    </message>
-    <message>
-        <source>Optional, and for this search only.</source>
-        <translation>선택 사항이며 이번 탐색에만 적용됩니다.</translation>
-    </message>
-    <message>
-        <source>Open design</source>
-        <translation>구성도로 열기</translation>
-    </message>
-    <message>
-        <source>One lost write (%1)</source>
-        <translation>유실된 쓰기 1건(%1)</translation>
-    </message>
-    <message>
-        <source>One hour of downtime of %1 (%2)</source>
-        <translation>%1 중단 1시간(%2)</translation>
-    </message>
-    <message>
-        <source>One hour of downtime (%1)</source>
-        <translation>중단 1시간(%1)</translation>
-    </message>
-    <message>
-        <source>Number of %1</source>
-        <translation>%1 대수</translation>
-    </message>
-    <message>
-        <source>Not simulated</source>
-        <translation>미실행</translation>
-    </message>
-    <message>
-        <source>No input was tested.</source>
-        <translation>확인한 입력값이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Monthly running cost of %1</source>
-        <translation>%1 월 운영비</translation>
     </message>
     <message>
         <source>Misses</source>
         <translation>미달</translation>
     </message>
     <message>
-        <source>Minimum availability</source>
-        <translation>가용성 하한</translation>
-    </message>
-    <message>
         <source>Not shown</source>
         <translation>입증되지 않음</translation>
-    </message>
-    <message>
-        <source>Not shown: an objective rests on an assumption</source>
-        <translation>입증되지 않음: 목표 충족이 가정에 달려 있습니다</translation>
-    </message>
-    <message>
-        <source>Meets</source>
-        <translation>충족</translation>
-    </message>
-    <message>
-        <source>Max response time</source>
-        <translation>응답 시간 상한</translation>
-    </message>
-    <message>
-        <source>Max outages per year</source>
-        <translation>연간 중단 횟수 상한</translation>
-    </message>
-    <message>
-        <source>Max lost writes per year</source>
-        <translation>연간 유실 쓰기 수 상한</translation>
-    </message>
-    <message>
-        <source>Lost writes</source>
-        <translation>쓰기 유실</translation>
-    </message>
-    <message>
-        <source>Loss of all data (%1)</source>
-        <translation>전체 데이터 유실 1회(%1)</translation>
-    </message>
-    <message>
-        <source>Longest outage (RTO)</source>
-        <translation>최장 중단 시간(RTO)</translation>
-    </message>
-    <message>
-        <source>Lifetime of %1</source>
-        <translation>%1 수명</translation>
-    </message>
-    <message>
-        <source>Lifetime (years)</source>
-        <translation>수명(년)</translation>
-    </message>
-    <message>
-        <source>Lag if asynchronous</source>
-        <translation>비동기일 때 복제 지연</translation>
-    </message>
-    <message>
-        <source>Inconclusive</source>
-        <translation>판정 불가</translation>
-    </message>
-    <message>
-        <source>If the assumptions are wrong</source>
-        <translation>가정이 틀린 경우</translation>
-    </message>
-    <message>
-        <source>Further limits</source>
-        <translation>추가 조건</translation>
-    </message>
-    <message>
-        <source>Extra cost of synchronous replication</source>
-        <translation>동기 복제의 추가 비용</translation>
-    </message>
-    <message>
-        <source>Extra cost of a value other than the design's</source>
-        <translation>설계와 다른 값을 고를 때의 추가 비용</translation>
-    </message>
-    <message>
-        <source>Enter the writes per second first.</source>
-        <translation>초당 쓰기 수를 먼저 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Enter the values to compare, separated by commas.</source>
-        <translation>비교할 값을 쉼표로 구분해 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Enter an objective, or the cost of an hour of downtime.</source>
-        <translation>목표나 중단 1시간의 비용을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Enter a purchase price or a running cost for at least one part.</source>
-        <translation>구성 요소 하나 이상에 구매 가격이나 운영비를 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Enter a purchase price first.</source>
-        <translation>구매 가격을 먼저 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Draw a design first. Then enter its prices here, and nines finds the cheapest variant that meets your objectives.</source>
-        <translation>먼저 설계를 그리세요. 그런 다음 여기에 가격을 입력하면 목표를 충족하는 가장 저렴한 구성을 찾아 줍니다.</translation>
-    </message>
-    <message>
-        <source>Downtime</source>
-        <translation>중단 시간</translation>
-    </message>
-    <message>
-        <source>Dot: meets the objectives. Cross: misses them. Ring: inconclusive.</source>
-        <translation>점은 목표 충족, 가위표는 목표 미달, 빈 원은 판정 불가입니다.</translation>
-    </message>
-    <message>
-        <source>Does not work: %1</source>
-        <translation>동작 불가: %1</translation>
-    </message>
-    <message>
-        <source>Does not work</source>
-        <translation>동작 불가</translation>
     </message>
     <message>
         <source>Design</source>
         <translation>안</translation>
     </message>
     <message>
-        <source>Data loss window (RPO)</source>
-        <translation>최대 유실 시간(RPO)</translation>
-    </message>
-    <message>
         <source>Currency</source>
         <translation>통화</translation>
     </message>
     <message>
-        <source>Costs more, so it was not tested against the objectives in full</source>
-        <translation>비용이 더 들어 목표 충족 여부는 끝까지 확인하지 않음</translation>
-    </message>
-    <message>
         <source>Costs more</source>
         <translation>비용 높음</translation>
-    </message>
-    <message>
-        <source>Costs are over %1; other figures are per year. Downtime counts service hours only.</source>
-        <translation>비용은 %1 합계, 나머지는 연간 수치입니다. 중단 시간은 서비스 시간만 계산합니다.</translation>
-    </message>
-    <message>
-        <source>Costs are over %1; other figures are per year.</source>
-        <translation>비용은 %1 합계, 나머지는 연간 수치입니다.</translation>
-    </message>
-    <message>
-        <source>Cost of losses</source>
-        <translation>손실 비용</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>지출</translation>
-    </message>
-    <message>
-        <source>Comma-separated values</source>
-        <translation>값을 쉼표로 구분해 입력하세요</translation>
-    </message>
-    <message>
-        <source>Checking whether other failure rates or loads would change the choice.</source>
-        <translation>고장률이나 부하가 달라지면 선택이 바뀌는지 확인하는 중입니다.</translation>
-    </message>
-    <message>
-        <source>Chart of cost and downtime</source>
-        <translation>비용과 중단 시간 차트</translation>
-    </message>
-    <message>
-        <source>Changing the currency does not convert the amounts.</source>
-        <translation>통화를 바꿔도 금액은 환산되지 않습니다.</translation>
-    </message>
-    <message>
-        <source>An option above changes the same part. Turn one of the two off.</source>
-        <translation>위의 다른 선택지도 같은 부분을 바꿉니다. 둘 중 하나를 해제하세요.</translation>
-    </message>
-    <message>
-        <source>All designs. Space sorts by the current column; Enter opens a design.</source>
-        <translation>모든 안. 스페이스 키는 현재 열로 정렬하고 Enter 키는 안을 엽니다.</translation>
-    </message>
-    <message>
-        <source>Add an option…</source>
-        <translation>선택지 추가…</translation>
-    </message>
-    <message>
-        <source>3. Objectives</source>
-        <translation>3. 목표</translation>
-    </message>
-    <message>
-        <source>2. Options</source>
-        <translation>2. 선택지</translation>
-    </message>
-    <message>
-        <source>1. Prices</source>
-        <translation>1. 가격</translation>
-    </message>
-    <message>
-        <source>0 or 5min</source>
-        <translation>0 또는 5분</translation>
-    </message>
-    <message>
-        <source>%1: synchronous or asynchronous replication</source>
-        <translation>%1: 동기 또는 비동기 복제</translation>
-    </message>
-    <message>
-        <source>%1: %2 upfront</source>
-        <translation>%1: 초기 비용 %2</translation>
     </message>
     <message>
         <source>Recommended</source>
@@ -821,148 +471,539 @@
         <translation>목표 충족</translation>
     </message>
     <message>
-        <source>Inconclusive: too close to an objective</source>
-        <translation>목표에 너무 가까워 판정 불가</translation>
-    </message>
-    <message>
-        <source>Misses: %1</source>
-        <translation>목표 미달: %1</translation>
-    </message>
-    <message>
-        <source>Mean downtime per year; the line is the error budget: %1</source>
-        <translation>연평균 중단 시간(선은 허용치 %1)</translation>
-    </message>
-    <message>
-        <source>Mean downtime per year</source>
-        <translation>연평균 중단 시간</translation>
-    </message>
-    <message>
-        <source>%1 spent over %2</source>
-        <translation>%2 동안의 지출(%1)</translation>
-    </message>
-    <message>
-        <source>The search varies the ticked options, and the placement of members.</source>
-        <translation>체크한 선택지와 구성원의 배치를 바꿔 가며 탐색합니다.</translation>
-    </message>
-    <message>
-        <source>any</source>
-        <translation>제한 없음</translation>
-    </message>
-    <message>
-        <source>Search parts, times and rates</source>
-        <translation>부품, 시간, 비율 검색</translation>
-    </message>
-    <message>
-        <source>%1: number of guests</source>
-        <translation>%1: 게스트 수</translation>
-    </message>
-    <message>
-        <source>%1: virtual CPUs of each</source>
-        <translation>%1: 대당 가상 CPU</translation>
-    </message>
-    <message>
-        <source>%1: memory of each</source>
-        <translation>%1: 대당 메모리</translation>
-    </message>
-    <message>
-        <source>%1: data of each</source>
-        <translation>%1: 대당 데이터</translation>
-    </message>
-    <message>
-        <source>%1: growth</source>
-        <translation>%1: 증가율</translation>
-    </message>
-    <message>
-        <source>%1: data</source>
-        <translation>%1: 데이터</translation>
-    </message>
-    <message>
-        <source>%1: reads</source>
-        <translation>%1: 읽기</translation>
-    </message>
-    <message>
-        <source>%1: writes</source>
-        <translation>%1: 쓰기</translation>
-    </message>
-    <message>
-        <source>Planning period</source>
-        <translation>계획 기간</translation>
-    </message>
-    <message>
-        <source>1. Demand</source>
-        <translation>1. 수요</translation>
-    </message>
-    <message>
-        <source>What the purchase must carry.</source>
-        <translation>구매할 장비가 감당해야 할 양입니다.</translation>
-    </message>
-    <message>
-        <source>2. Quotes</source>
-        <translation>2. 견적</translation>
-    </message>
-    <message>
-        <source>Some prices are placeholders. Type your quotes over them.</source>
-        <translation>일부 가격은 임시 값입니다. 받은 견적으로 바꾸세요.</translation>
-    </message>
-    <message>
-        <source>The price of one, and how many you already own.</source>
-        <translation>단가와 이미 보유한 수량입니다.</translation>
-    </message>
-    <message>
-        <source>Price (%1)</source>
-        <translation>가격(%1)</translation>
-    </message>
-    <message>
-        <source>Running cost a month</source>
-        <translation>월 운영비</translation>
-    </message>
-    <message>
         <source>Owned</source>
         <translation>보유</translation>
-    </message>
-    <message>
-        <source>Owned %1</source>
-        <translation>보유한 %1</translation>
-    </message>
-    <message>
-        <source>“%1” is not a whole number.</source>
-        <translation>“%1”은(는) 정수가 아닙니다.</translation>
-    </message>
-    <message>
-        <source>Virtual CPUs</source>
-        <translation>가상 CPU</translation>
     </message>
     <message>
         <source>Memory</source>
         <translation>메모리</translation>
     </message>
     <message>
-        <source>Disk bays</source>
-        <translation>디스크 베이</translation>
+        <source>Month %1: %2 full</source>
+        <translation>%1개월째: 사용률 %2</translation>
     </message>
     <message>
-        <source>Disk size</source>
-        <translation>디스크 용량</translation>
+        <source>Total cost</source>
+        <translation>총비용</translation>
     </message>
     <message>
-        <source>Spare hosts (1 for N+1)</source>
-        <translation>예비 호스트(N+1이면 1)</translation>
+        <source>Down a year</source>
+        <translation>연간 중단 시간</translation>
     </message>
     <message>
-        <source>Fill limit</source>
-        <translation>사용률 한도</translation>
+        <source>Open</source>
+        <translation>열기</translation>
     </message>
     <message>
-        <source>Budget (%1)</source>
-        <translation>예산(%1)</translation>
+        <source>No order within %1 keeps the rules.</source>
+        <translation>%1 안에서는 규칙을 지키는 주문이 없습니다.</translation>
     </message>
     <message>
-        <source>No single point of failure</source>
-        <translation>단일 장애점 없음</translation>
+        <source>No order keeps the rules.</source>
+        <translation>규칙을 지키는 주문이 없습니다.</translation>
     </message>
     <message>
-        <source>placeholder</source>
-        <translation>임시 가격</translation>
+        <source>Order nothing.</source>
+        <translation>주문할 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>down %1 a year</source>
+        <translation>연간 중단 시간 %1</translation>
+    </message>
+    <message>
+        <source>Availability</source>
+        <translation>가용성</translation>
+    </message>
+    <message>
+        <source>simulating…</source>
+        <translation>시뮬레이션 중…</translation>
+    </message>
+    <message>
+        <source>not simulated</source>
+        <translation>시뮬레이션하지 않음</translation>
+    </message>
+    <message>
+        <source>Use this quote</source>
+        <translation>이 견적 사용</translation>
+    </message>
+    <message>
+        <source>This is the plan with %1, which costs %2 more.</source>
+        <translation>%1을(를) 고른 계획이며, %2 더 듭니다.</translation>
+    </message>
+    <message>
+        <source>Raise the budget to %1</source>
+        <translation>예산 늘리기: %1</translation>
+    </message>
+    <message>
+        <source>Allow %1 full</source>
+        <translation>사용률 %1까지 허용</translation>
+    </message>
+    <message>
+        <source>Either change will do:</source>
+        <translation>둘 중 하나만 바꾸면 됩니다:</translation>
+    </message>
+    <message>
+        <source>This will do:</source>
+        <translation>이렇게 하면 됩니다:</translation>
+    </message>
+    <message>
+        <source>The simulation has replaced the cheapest order that keeps the rules: it misses an objective, or its outages cost more.</source>
+        <translation>규칙을 지키는 가장 싼 주문은 목표에 미달하거나 장애 비용이 더 커서, 시뮬레이션 결과에 따라 다른 주문으로 바꿨습니다.</translation>
+    </message>
+    <message>
+        <source>How full</source>
+        <translation>사용률</translation>
+    </message>
+    <message>
+        <source>by month; the grey area is with all parts up, and a band is a delivery time</source>
+        <translation>월별. 회색 영역은 모두 정상일 때이고, 띠는 납품 기간입니다</translation>
+    </message>
+    <message>
+        <source>Show fewer</source>
+        <translation>간단히 보기</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>모두 보기</translation>
+    </message>
+    <message>
+        <source>Cheapest</source>
+        <translation>최저 비용</translation>
+    </message>
+    <message>
+        <source>Does not fit</source>
+        <translation>맞지 않음</translation>
+    </message>
+    <message>
+        <source>Costs the same</source>
+        <translation>비용 같음</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 더 듦</translation>
+    </message>
+    <message>
+        <source>up to %1 each</source>
+        <translation>개당 %1까지</translation>
+    </message>
+    <message>
+        <source>wins at %1 each</source>
+        <translation>개당 %1이면 유리</translation>
+    </message>
+    <message>
+        <source>Simulated designs</source>
+        <translation>시뮬레이션한 설계</translation>
+    </message>
+    <message>
+        <source>This can be changed only in the YAML tab.</source>
+        <translation>YAML 탭에서만 바꿀 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Edit the rules</source>
+        <translation>규칙 편집</translation>
+    </message>
+    <message>
+        <source>Another column</source>
+        <translation>다른 열</translation>
+    </message>
+    <message>
+        <source>What does each quote use? An extra can then be priced for each of it.</source>
+        <translation>각 견적이 무엇을 사용합니까? 그 단위로 추가 비용을 매길 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Demand</source>
+        <translation>수요</translation>
+    </message>
+    <message>
+        <source>Quotes</source>
+        <translation>견적</translation>
+    </message>
+    <message>
+        <source>Extras</source>
+        <translation>추가 비용</translation>
+    </message>
+    <message>
+        <source>Choices</source>
+        <translation>선택지</translation>
+    </message>
+    <message>
+        <source>Prices in italics are placeholders.</source>
+        <translation>기울임꼴 가격은 임시 값입니다.</translation>
+    </message>
+    <message>
+        <source>Paste rows from a spreadsheet into any table.</source>
+        <translation>어느 표에나 스프레드시트의 행을 붙여 넣을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Plan a study file…</source>
+        <translation>스터디 파일로 계획…</translation>
+    </message>
+    <message>
+        <source>Inputs</source>
+        <translation>입력</translation>
+    </message>
+    <message>
+        <source>one order</source>
+        <translation>한 번에 주문</translation>
+    </message>
+    <message>
+        <source>as designed</source>
+        <translation>설계대로</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>미설정</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>규칙</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation>주문</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Back to the open design</source>
+        <translation>열린 설계로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Order list…</source>
+        <translation>주문 목록…</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is a configuration, not a study.</source>
+        <translation>%1: 스터디가 아니라 설정 파일입니다.</translation>
+    </message>
+    <message>
+        <source>Draw a design, or open a purchase from the start page or the library.</source>
+        <translation>설계를 그리거나, 시작 페이지나 라이브러리에서 구매 예제를 여세요.</translation>
+    </message>
+    <message>
+        <source>The design has an error: %1</source>
+        <translation>설계에 오류가 있습니다: %1</translation>
+    </message>
+    <message>
+        <source>Enter the prices under Quotes, and the availability under Rules.</source>
+        <translation>견적에 가격을, 규칙에 가용성을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>updating…</source>
+        <translation>갱신 중…</translation>
+    </message>
+    <message>
+        <source>This answer is without the marked input. Correct it, or clear it.</source>
+        <translation>표시된 입력은 이 결과에 반영되지 않았습니다. 고치거나 지우세요.</translation>
+    </message>
+    <message>
+        <source>Use only %1</source>
+        <translation>%1만 사용</translation>
+    </message>
+    <message>
+        <source>There is no result yet.</source>
+        <translation>아직 결과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Simulating. Designs so far: %1</source>
+        <translation>시뮬레이션 중. 지금까지 설계 %1개</translation>
+    </message>
+    <message>
+        <source>Simulating the best designs: %1</source>
+        <translation>가장 좋은 설계를 시뮬레이션하는 중: %1</translation>
+    </message>
+    <message>
+        <source>Simulating year by year: %1</source>
+        <translation>연도별로 시뮬레이션하는 중: %1</translation>
+    </message>
+    <message>
+        <source>Checking whether other inputs change the choice: %1</source>
+        <translation>입력이 달라지면 선택이 바뀌는지 확인하는 중: %1</translation>
+    </message>
+    <message>
+        <source>Enter the three letters of a currency, such as USD.</source>
+        <translation>KRW처럼 세 글자 통화 코드를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>%1 has no such value.</source>
+        <translation>%1에는 이 값이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Enter a whole number from 1, or remove the row.</source>
+        <translation>1 이상의 정수를 입력하거나 행을 제거하세요.</translation>
+    </message>
+    <message>
+        <source>This value comes from %1. Type another over it.</source>
+        <translation>%1에서 상속한 값입니다. 다른 값을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a name that no other row has.</source>
+        <translation>다른 행과 겹치지 않는 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The design needs %1, and has no other quote for it.</source>
+        <translation>설계에 %1이(가) 필요하며, 다른 견적이 없습니다.</translation>
+    </message>
+    <message>
+        <source>A row like %1</source>
+        <translation>%1와(과) 같은 행</translation>
+    </message>
+    <message>
+        <source>Owned equipment like %1</source>
+        <translation>%1와(과) 같은 보유 장비</translation>
+    </message>
+    <message>
+        <source>A quote like %1</source>
+        <translation>%1와(과) 같은 견적</translation>
+    </message>
+    <message>
+        <source>An option for %1</source>
+        <translation>%1의 대안</translation>
+    </message>
+    <message>
+        <source>%1 is owned</source>
+        <translation>%1 보유 중</translation>
+    </message>
+    <message>
+        <source>A cost, such as a licence or power</source>
+        <translation>라이선스나 전력 같은 비용</translation>
+    </message>
+    <message>
+        <source>A choice between alternatives</source>
+        <translation>여러 대안 중 선택</translation>
+    </message>
+    <message>
+        <source>Copy 1 to %1 rows from a spreadsheet first.</source>
+        <translation>먼저 스프레드시트에서 행을 1~%1개 복사하세요.</translation>
+    </message>
+    <message>
+        <source>This table has no row for “%1”, and none that it could be like.</source>
+        <translation>이 표에는 “%1” 행도, 본뜰 수 있는 행도 없습니다.</translation>
+    </message>
+    <message>
+        <source>Paste rows</source>
+        <translation>행 붙여 넣기</translation>
+    </message>
+    <message>
+        <source>Clear the cell</source>
+        <translation>셀 지우기</translation>
+    </message>
+    <message>
+        <source>Remove the row</source>
+        <translation>행 제거</translation>
+    </message>
+    <message>
+        <source>+ Add</source>
+        <translation>+ 추가</translation>
+    </message>
+    <message>
+        <source>Add to %1</source>
+        <translation>%1에 추가</translation>
+    </message>
+    <message>
+        <source>A placeholder. Type your quote over it.</source>
+        <translation>임시 값입니다. 받은 견적을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 편집</translation>
+    </message>
+    <message>
+        <source>Columns that were not used: %1.</source>
+        <translation>사용하지 않은 열: %1.</translation>
+    </message>
+    <message>
+        <source>Column: %1</source>
+        <translation>열: %1</translation>
+    </message>
+    <message>
+        <source>Another column, such as watts…</source>
+        <translation>소비 전력 같은 다른 열…</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 제거</translation>
+    </message>
+    <message>
+        <source>vCPUs</source>
+        <translation>vCPU 수</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>스토리지</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>수량</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>읽기</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>쓰기</translation>
+    </message>
+    <message>
+        <source>Growth</source>
+        <translation>증가율</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>가격</translation>
+    </message>
+    <message>
+        <source>A year</source>
+        <translation>연간</translation>
+    </message>
+    <message>
+        <source>For each</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>1회</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>변경 내용</translation>
+    </message>
+    <message>
+        <source>Spare hosts</source>
+        <translation>예비 호스트</translation>
+    </message>
+    <message>
+        <source>Can lose one of</source>
+        <translation>하나는 잃어도 됨</translation>
+    </message>
+    <message>
+        <source>Full at most</source>
+        <translation>최대 사용률</translation>
+    </message>
+    <message>
+        <source>Schemes of %1</source>
+        <translation>%1의 구성 방식</translation>
+    </message>
+    <message>
+        <source>Plan for</source>
+        <translation>계획 기간</translation>
+    </message>
+    <message>
+        <source>Delivery in</source>
+        <translation>납품 기간</translation>
+    </message>
+    <message>
+        <source>Budget now</source>
+        <translation>현재 예산</translation>
+    </message>
+    <message>
+        <source>Longest outage</source>
+        <translation>최장 중단</translation>
+    </message>
+    <message>
+        <source>Data loss (RPO)</source>
+        <translation>데이터 유실(RPO)</translation>
+    </message>
+    <message>
+        <source>An hour without %1</source>
+        <translation>%1 중단 1시간</translation>
+    </message>
+    <message>
+        <source>A lost write</source>
+        <translation>유실된 쓰기 1건</translation>
+    </message>
+    <message>
+        <source>Losing the data</source>
+        <translation>데이터 영구 유실</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>요청</translation>
+    </message>
+    <message>
+        <source>%1 bays</source>
+        <translation>베이 %1개</translation>
+    </message>
+</context>
+<context>
+    <name>ProblemText</name>
+    <message>
+        <source>Write quorum</source>
+        <translation>쓰기 쿼럼</translation>
+    </message>
+    <message>
+        <source>Read quorum</source>
+        <translation>읽기 쿼럼</translation>
+    </message>
+    <message>
+        <source>For example, set &apos;%1&apos; to %2.</source>
+        <translation>예를 들어 &apos;%1&apos; 값을 다음으로 설정하세요: %2</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>쓰기</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>읽기</translation>
+    </message>
+    <message>
+        <source>Missed beats</source>
+        <translation>누락 횟수</translation>
+    </message>
+    <message>
+        <source>Min healthy</source>
+        <translation>최소 정상 수</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>복제 지연</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>간격</translation>
+    </message>
+    <message>
+        <source>Failed checks</source>
+        <translation>실패 횟수</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>장애 조치</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>오류 횟수</translation>
+    </message>
+    <message>
+        <source>Detection time</source>
+        <translation>감지 시간</translation>
+    </message>
+    <message>
+        <source>Detection</source>
+        <translation>고장 감지</translation>
+    </message>
+    <message>
+        <source>Wait limit</source>
+        <translation>대기 한도</translation>
+    </message>
+    <message>
+        <source>Capacity</source>
+        <translation>처리 용량</translation>
+    </message>
+    <message>
+        <source>Advert interval</source>
+        <translation>광고 간격</translation>
     </message>
 </context>
 <context>
@@ -974,18 +1015,6 @@
     <message>
         <source>The bad day</source>
         <translation>최악의 날</translation>
-    </message>
-    <message>
-        <source>Play this incident on the diagram</source>
-        <translation>구성도에서 이 장애 재생</translation>
-    </message>
-    <message>
-        <source>Added another %1.</source>
-        <translation>%1 하나를 더 추가했습니다.</translation>
-    </message>
-    <message>
-        <source>Add another %1</source>
-        <translation>%1 하나 더 추가</translation>
     </message>
     <message>
         <source>only a simulation follows the guests of a fleet.</source>
@@ -1010,22 +1039,6 @@
     <message>
         <source>the design has scripted faults, one-off events or load growth, so it has no steady state.</source>
         <translation>지정된 고장, 일회성 이벤트 또는 부하 증가가 있어 정상 상태가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Doubled %1.</source>
-        <translation>%1 이중화 완료.</translation>
-    </message>
-    <message>
-        <source>Double %1</source>
-        <translation>%1 이중화</translation>
-    </message>
-    <message>
-        <source>Double it</source>
-        <translation>이중화하기</translation>
-    </message>
-    <message>
-        <source>Cannot double %1.</source>
-        <translation>이중화할 수 없습니다: %1</translation>
     </message>
     <message>
         <source>Writes that %1 receives:</source>
@@ -1098,10 +1111,6 @@
     <message>
         <source>Set an SLO…</source>
         <translation>SLO 설정…</translation>
-    </message>
-    <message>
-        <source>Add a second %1 to the design and run again</source>
-        <translation>설계에 %1 하나를 더 추가하고 다시 실행합니다</translation>
     </message>
     <message>
         <source>over %1</source>
@@ -1220,23 +1229,39 @@
         <translation>최악의 단일 고장 뒤에는 %1가 필요합니다.</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>설명</translation>
+        <source>The design misses its objective.</source>
+        <translation>설계가 목표에 미달합니다.</translation>
     </message>
     <message>
-        <source>%1 is no longer a single point of failure.</source>
-        <translation>%1의 단일 장애점을 없앴습니다.</translation>
+        <source>The design misses all %1 objectives.</source>
+        <translation>설계가 목표 %1개에 모두 미달합니다.</translation>
     </message>
     <message>
-        <source>. If %1 fails, %2</source>
-        <translation>. %1 장애 시 %2</translation>
+        <source>The design misses %1 of its %2 objectives.</source>
+        <translation>설계가 목표 %2개 중 %1개에 미달합니다.</translation>
+    </message>
+    <message>
+        <source>Met</source>
+        <translation>충족</translation>
+    </message>
+    <message>
+        <source>Show less</source>
+        <translation>간단히 보기</translation>
+    </message>
+    <message>
+        <source>; dotted: with the first fix</source>
+        <translation>; 점선: 첫 번째 개선안 적용 시</translation>
+    </message>
+    <message>
+        <source>Show more</source>
+        <translation>더 보기</translation>
     </message>
 </context>
 <context>
     <name>ReviewSummary</name>
     <message>
-        <source>'%1' is not a dependency, so it was ignored</source>
-        <translation>'%1': 의존 대상이 아니므로 무시했습니다</translation>
+        <source>&apos;%1&apos; is not a dependency, so it was ignored</source>
+        <translation>&apos;%1&apos;: 의존 대상이 아니므로 무시했습니다</translation>
     </message>
     <message>
         <source>The files cannot be imported</source>
@@ -1288,6 +1313,72 @@
     <message>
         <source>not provisioned</source>
         <translation>없음</translation>
+    </message>
+</context>
+<context>
+    <name>Sweep</name>
+    <message>
+        <source>Vary this…</source>
+        <translation>이 값 바꿔 보기…</translation>
+    </message>
+    <message>
+        <source>Vary %1</source>
+        <translation>%1 바꿔 보기</translation>
+    </message>
+    <message>
+        <source>Logarithmic steps</source>
+        <translation>로그 간격</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>Smallest factor</source>
+        <translation>최소 배수</translation>
+    </message>
+    <message>
+        <source>Largest factor</source>
+        <translation>최대 배수</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>시작 값</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>끝 값</translation>
+    </message>
+    <message>
+        <source>Number of values</source>
+        <translation>값의 개수</translation>
+    </message>
+    <message>
+        <source>number of %1</source>
+        <translation>%1 대수</translation>
+    </message>
+    <message>
+        <source>Which input is to vary?</source>
+        <translation>어느 입력을 바꿔 볼까요?</translation>
+    </message>
+</context>
+<context>
+    <name>TypedValues</name>
+    <message>
+        <source>Enter a number of writes, such as 0, or a time, such as 5min.</source>
+        <translation>0처럼 쓰기 건수를 입력하거나 5분처럼 시간을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.</source>
+        <translation>‘%1’ 값은 시간이 아닙니다. 30초, 15분처럼 단위와 함께 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
+        <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>In “%1”, the dot may separate thousands or decimals. Leave it out, or type another number of decimals.</source>
+        <translation>“%1”의 점은 천 단위 구분 기호일 수도, 소수점일 수도 있습니다. 점을 빼거나 소수 자릿수를 바꿔 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -1343,6 +1434,2562 @@
     <message>
         <source>Twice the load</source>
         <translation>부하 2배</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Actions</name>
+    <message>
+        <source>Li&amp;brary</source>
+        <translation>라이브러리(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;New</source>
+        <translation>새로 만들기(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Open…</source>
+        <translation>열기(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save &amp;as…</source>
+        <translation>다른 이름으로 저장(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Save &amp;diagram…</source>
+        <translation>구성도 저장(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Save diagram</source>
+        <translation>구성도 저장</translation>
+    </message>
+    <message>
+        <source>Save all &amp;charts and their data…</source>
+        <translation>모든 차트와 데이터 저장(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>Save all &amp;metrics…</source>
+        <translation>모든 수치 저장(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>No results yet.</source>
+        <translation>아직 결과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Save all metrics</source>
+        <translation>모든 수치 저장</translation>
+    </message>
+    <message>
+        <source>Data (*.csv);;JSON (*.json)</source>
+        <translation>데이터 (*.csv);;JSON (*.json)</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>끝내기(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo: %1</source>
+        <translation>실행 취소(&amp;U): %1</translation>
+    </message>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>실행 취소(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo: %1</source>
+        <translation>다시 실행(&amp;R): %1</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>다시 실행(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>잘라내기(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>복사(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>붙여넣기(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Duplicate</source>
+        <translation>복제(&amp;D)</translation>
+    </message>
+    <message>
+        <source>De&amp;lete</source>
+        <translation>삭제(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>모두 선택(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Rename… (F2)</source>
+        <translation>이름 바꾸기(&amp;R)… (F2)</translation>
+    </message>
+    <message>
+        <source>Draw &amp;links</source>
+        <translation>링크 그리기(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Draw replication &amp;streams</source>
+        <translation>복제 스트림 그리기(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Lin&amp;k selection</source>
+        <translation>선택 항목 연결(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Group selection</source>
+        <translation>선택 항목을 그룹으로 묶기(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Put in a failure &amp;domain</source>
+        <translation>장애 도메인에 넣기(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Add a s&amp;ervice</source>
+        <translation>서비스 추가(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Align &amp;left</source>
+        <translation>왼쪽 맞춤(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Align &amp;right</source>
+        <translation>오른쪽 맞춤(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Align &amp;top</source>
+        <translation>위쪽 맞춤(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Align &amp;bottom</source>
+        <translation>아래쪽 맞춤(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Arrange in a ro&amp;w</source>
+        <translation>가로로 나란히(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Arrange in a &amp;column</source>
+        <translation>세로로 나란히(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Aut&amp;omatic layout</source>
+        <translation>자동 배치(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;in</source>
+        <translation>확대(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;out</source>
+        <translation>축소(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Fit to window</source>
+        <translation>창에 맞추기(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Dar&amp;k theme</source>
+        <translation>어두운 테마(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Design</source>
+        <translation>설계(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Results</source>
+        <translation>결과(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Compare</source>
+        <translation>비교(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons</source>
+        <translation>실습(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Problems</source>
+        <translation>문제(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Outline</source>
+        <translation>개요(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Play&amp;back</source>
+        <translation>재생(&amp;B)</translation>
+    </message>
+    <message>
+        <source>P&amp;roperties</source>
+        <translation>속성(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;YAML</source>
+        <translation>YAML 텍스트(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>실행(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause or resume</source>
+        <translation>일시 정지 또는 계속(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>정지(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Solve &amp;exactly</source>
+        <translation>정확한 값 계산(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Find single points of &amp;failure</source>
+        <translation>단일 장애점 찾기(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Start or end pl&amp;ayback</source>
+        <translation>재생 시작 또는 끝(&amp;A)</translation>
+    </message>
+    <message>
+        <source>P&amp;lay or pause</source>
+        <translation>재생 또는 일시 정지(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Next event</source>
+        <translation>다음 이벤트로(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Step &amp;back one event</source>
+        <translation>이전 이벤트로(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;About nines</source>
+        <translation>nines 정보(&amp;A)</translation>
+    </message>
+    <message>
+        <source>About nines</source>
+        <translation>nines 정보</translation>
+    </message>
+    <message>
+        <source>How many nines will it have? A simulator of high-availability topologies.</source>
+        <translation>가용성은 몇 나인일까요? 고가용성 토폴로지 시뮬레이터입니다.</translation>
+    </message>
+    <message>
+        <source>The GUI is licensed under GPL 3 because it uses Qt Charts.</source>
+        <translation>이 GUI는 Qt Charts를 사용하므로 GPL 3 라이선스를 따릅니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Presentation</source>
+        <translation>발표 모드(&amp;P)</translation>
+    </message>
+    <message>
+        <source>S&amp;tart page</source>
+        <translation>시작 페이지(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>가져오기(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Print…</source>
+        <translation>인쇄(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>&amp;Manual layout</source>
+        <translation>자유 배치(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Bas&amp;ics</source>
+        <translation>주요 속성(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Pl&amp;an</source>
+        <translation>구매 계획(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Make red&amp;undant</source>
+        <translation>이 구성 요소 이중화(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Save as &amp;one file…</source>
+        <translation>파일 하나로 저장(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Save the &amp;handout…</source>
+        <translation>유인물 저장(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Save teacher&apos;s &amp;notes…</source>
+        <translation>교사용 해설 저장(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Import a &amp;folder…</source>
+        <translation>폴더 가져오기(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Re&amp;view</source>
+        <translation>검토(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Re&amp;view the imported files</source>
+        <translation>가져온 파일 검토(&amp;V)</translation>
+    </message>
+    <message>
+        <source>St&amp;udies</source>
+        <translation>스터디(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Find…</source>
+        <translation>찾기(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Exported the diagram to %1.</source>
+        <translation>구성도를 내보냈습니다: %1</translation>
+    </message>
+    <message>
+        <source>Ca&amp;ble to…</source>
+        <translation>케이블 연결(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>&amp;Calls…</source>
+        <translation>호출 대상(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Needs…</source>
+        <translation>의존 대상(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Runs on…</source>
+        <translation>실행할 호스트(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Keeps its &amp;data on…</source>
+        <translation>데이터를 둘 곳(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Backs &amp;up to…</source>
+        <translation>백업할 곳(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>&amp;Put in the path…</source>
+        <translation>경로에 넣기(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Set an &amp;exercise…</source>
+        <translation>과제 만들기(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>&amp;Grade a folder…</source>
+        <translation>폴더 채점(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Live fi&amp;gures</source>
+        <translation>실시간 수치(&amp;G)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::CanvasView</name>
+    <message>
+        <source>Every replica has a replication stream. Delete the replica instead.</source>
+        <translation>복제본에는 항상 복제 스트림이 있습니다. 대신 복제본을 삭제하세요.</translation>
+    </message>
+    <message>
+        <source>The design will be drawn once the error in line %1 is corrected.</source>
+        <translation>%1행의 오류를 고치면 구성도가 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 추가</translation>
+    </message>
+    <message>
+        <source>The text is not valid YAML. Fix it first.</source>
+        <translation>텍스트가 YAML이 아닙니다. 먼저 고치세요.</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>%1 삭제</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>붙여넣기</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>복제</translation>
+    </message>
+    <message>
+        <source>Align</source>
+        <translation>정렬</translation>
+    </message>
+    <message>
+        <source>Automatic layout</source>
+        <translation>자동 배치</translation>
+    </message>
+    <message>
+        <source>Select the members of the group first.</source>
+        <translation>먼저 그룹의 구성원을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Create group %1</source>
+        <translation>%1 그룹 만들기</translation>
+    </message>
+    <message>
+        <source>First select the components for the failure domain.</source>
+        <translation>먼저 도메인에 넣을 구성 요소를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Add to failure domain %1</source>
+        <translation>%1 장애 도메인에 넣기</translation>
+    </message>
+    <message>
+        <source>Select two or more components. They will be linked to the first network device selected.</source>
+        <translation>연결할 구성 요소를 둘 이상 선택하세요. 모두 첫 네트워크 장비에 연결됩니다.</translation>
+    </message>
+    <message>
+        <source>Link</source>
+        <translation>연결</translation>
+    </message>
+    <message>
+        <source>A service needs a client and at least one group. Add those first.</source>
+        <translation>서비스는 클라이언트에서 그룹을 거쳐 갑니다. 먼저 클라이언트와 그룹을 그리세요.</translation>
+    </message>
+    <message>
+        <source>Add service %1</source>
+        <translation>%1 서비스 추가</translation>
+    </message>
+    <message>
+        <source>Add replication stream</source>
+        <translation>복제 스트림 추가</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>이동</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>잘라내기</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Clone %1</source>
+        <translation>%1 같은 것 하나 더</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>users</source>
+        <translation>사용자</translation>
+    </message>
+    <message>
+        <source>Automatic layout is on. To align components, choose Draw &gt; Manual layout.</source>
+        <translation>자동 배치가 켜져 있습니다. 직접 정렬하려면 &apos;그리기&apos;에서 &apos;자유 배치&apos;를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Manual layout</source>
+        <translation>자유 배치</translation>
+    </message>
+    <message>
+        <source>Cannot add this to the design: %1.</source>
+        <translation>이 설계에는 추가할 수 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Cannot move: group %1 would be empty.</source>
+        <translation>%1 그룹에 구성원이 남지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Delete %1 items</source>
+        <translation>%1개 삭제</translation>
+    </message>
+    <message>
+        <source>First select a component or a group.</source>
+        <translation>먼저 구성 요소나 그룹을 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ChartView</name>
+    <message>
+        <source>Save chart or data…</source>
+        <translation>차트나 데이터 저장…</translation>
+    </message>
+    <message>
+        <source>Copy image</source>
+        <translation>이미지 복사</translation>
+    </message>
+    <message>
+        <source>Copy data</source>
+        <translation>데이터 복사</translation>
+    </message>
+    <message>
+        <source>Print…</source>
+        <translation>인쇄…</translation>
+    </message>
+    <message>
+        <source>Save chart or data</source>
+        <translation>차트나 데이터 저장</translation>
+    </message>
+    <message>
+        <source>Data (*.csv)</source>
+        <translation>데이터 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Save chart</source>
+        <translation>차트 저장</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ComparePage</name>
+    <message>
+        <source>The design is now “%1”. Undo brings the previous one back.</source>
+        <translation>‘%1’ 설계를 채택했습니다. 실행 취소로 되돌릴 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>%1 채택</translation>
+    </message>
+    <message>
+        <source>Add files</source>
+        <translation>파일 추가</translation>
+    </message>
+    <message>
+        <source>Topologies (*.yaml *.yml *.json)</source>
+        <translation>토폴로지 (*.yaml *.yml *.json)</translation>
+    </message>
+    <message>
+        <source>Add from the library</source>
+        <translation>라이브러리에서 추가</translation>
+    </message>
+    <message>
+        <source>%1 has errors. Open it to see them.</source>
+        <translation>%1에 문제가 있습니다. 열어서 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Comparison</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>%1 is a configuration. Import and save it first.</source>
+        <translation>%1: 설정 파일입니다. 먼저 가져와서 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Nothing to compare yet.</source>
+        <translation>아직 비교할 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each edit of the design becomes a version here, with its gain and its cost. Or add another design.</source>
+        <translation>설계를 편집할 때마다 효과, 비용과 함께 버전으로 기록됩니다. 다른 설계를 추가해도 됩니다.</translation>
+    </message>
+    <message>
+        <source>What each change gained and cost</source>
+        <translation>변경별 효과와 비용</translation>
+    </message>
+    <message>
+        <source>From before to after</source>
+        <translation>달라진 점</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>보고서 저장</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1에 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Swap</source>
+        <translation>맞바꾸기</translation>
+    </message>
+    <message>
+        <source>Add a design…</source>
+        <translation>설계 추가…</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>제거됨</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>추가됨</translation>
+    </message>
+    <message>
+        <source>Keep this one</source>
+        <translation>이 설계 채택</translation>
+    </message>
+    <message>
+        <source>Replaces the open design. You can undo this.</source>
+        <translation>열린 설계를 이 설계로 바꿉니다. 실행 취소할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A file…</source>
+        <translation>파일…</translation>
+    </message>
+    <message>
+        <source>From the library…</source>
+        <translation>라이브러리에서…</translation>
+    </message>
+    <message>
+        <source>Components with the same name fail at the same times in all designs. Ranges are 95 % confidence intervals.</source>
+        <translation>모든 설계에 같은 난수를 썼습니다. 범위는 95% 신뢰 구간입니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::CutSetView</name>
+    <message>
+        <source>Single points of failure and cut sets</source>
+        <translation>단일 장애점과 절단 집합</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>찾는 중…</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::DesignViews</name>
+    <message>
+        <source>Name:</source>
+        <translation>이름:</translation>
+    </message>
+    <message>
+        <source>Canvas; the Outline panel shows the same content as a table</source>
+        <translation>캔버스. 같은 내용이 개요에 표로 있습니다</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>%1 이름 바꾸기</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>이름 바꾸기: %1 → %2</translation>
+    </message>
+    <message>
+        <source>%1: cannot apply this edit automatically. Make it in the YAML tab.</source>
+        <translation>%1: 자동으로 적용할 수 없습니다. YAML 텍스트에서 직접 고치세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Diagram</name>
+    <message>
+        <source>cannot replicate: no network path between them</source>
+        <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
+    </message>
+    <message>
+        <source>never fails</source>
+        <translation>고장 없음</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::DiagramView</name>
+    <message>
+        <source>Find a component, group or domain</source>
+        <translation>구성 요소, 그룹, 도메인 찾기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Document</name>
+    <message>
+        <source>Reload</source>
+        <translation>다시 불러오기</translation>
+    </message>
+    <message>
+        <source>untitled</source>
+        <translation>제목 없음</translation>
+    </message>
+    <message>
+        <source>Typing</source>
+        <translation>입력</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExactView</name>
+    <message>
+        <source>Simulate instead</source>
+        <translation>대신 시뮬레이션</translation>
+    </message>
+    <message>
+        <source>Solve with exponential times</source>
+        <translation>지수 분포로 바꿔 계산</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Solve &amp;exactly</source>
+        <translation>정확한 값 계산(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Solving the Markov chain…</source>
+        <translation>같은 모델의 마르코프 연쇄를 계산하는 중…</translation>
+    </message>
+    <message>
+        <source>Not solved: %1</source>
+        <translation>계산할 수 없음: %1</translation>
+    </message>
+    <message>
+        <source>The topology has errors. See the Problems panel.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Exact</source>
+        <translation>정확한 값</translation>
+    </message>
+    <message>
+        <source>If all distributions are exponential, a Markov chain gives exact results with no sampling error.</source>
+        <translation>모든 시간이 지수 분포를 따르면 마르코프 체인으로 난수 없이 정확한 값을 구합니다.</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExerciseBox</name>
+    <message>
+        <source> (Ctrl+click to select several)</source>
+        <translation> (여러 개는 Ctrl+클릭)</translation>
+    </message>
+    <message>
+        <source>Your answer</source>
+        <translation>계산한 값</translation>
+    </message>
+    <message>
+        <source>e.g. 99.5 %</source>
+        <translation>예: 99.5%</translation>
+    </message>
+    <message>
+        <source>e.g. 2.5 h</source>
+        <translation>예: 2.5시간</translation>
+    </message>
+    <message>
+        <source>Make redundant</source>
+        <translation>이중화</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>제거</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
+    </message>
+    <message>
+        <source>Hint %1 of %2</source>
+        <translation>힌트 %1/%2</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>정답</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>채점</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>채점 중…</translation>
+    </message>
+    <message>
+        <source>If you view the solution, this exercise scores no point.</source>
+        <translation>정답을 보면 이 문제는 점수가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Goals</source>
+        <translation>목표</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ExerciseDialog</name>
+    <message>
+        <source>Set an exercise</source>
+        <translation>과제 만들기</translation>
+    </message>
+    <message>
+        <source>Students start from the open design. They can double, move and remove its parts, but not change how they fail.</source>
+        <translation>학생은 지금 열린 설계에서 시작합니다. 구성 요소를 이중화하거나 옮기거나 제거할 수 있지만 고장 모드는 바꿀 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>제목</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Availability, at least</source>
+        <translation>최소 가용성</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
+    <message>
+        <source>Components, at most</source>
+        <translation>최대 구성 요소 수</translation>
+    </message>
+    <message>
+        <source>e.g. 99.9 %</source>
+        <translation>예: 99.9%</translation>
+    </message>
+    <message>
+        <source>No single point of failure</source>
+        <translation>단일 장애점 없음</translation>
+    </message>
+    <message>
+        <source>First give the parts a price</source>
+        <translation>먼저 구성 요소에 가격을 입력하세요</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Enter a title.</source>
+        <translation>제목을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Set a goal: an availability, or no single point of failure.</source>
+        <translation>가용성이나 단일 장애점 없음 중 하나를 목표로 정하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the budget as an amount in %1.</source>
+        <translation>예산을 %1 금액으로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number of components.</source>
+        <translation>“%1”은(는) 구성 요소 수가 아닙니다.</translation>
+    </message>
+    <message>
+        <source>The design already meets these goals, so there is nothing to solve.</source>
+        <translation>설계가 이미 목표를 충족하므로 풀 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Lessons (*.yaml)</source>
+        <translation>실습 (*.yaml)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::FileController</name>
+    <message>
+        <source>Ask next time</source>
+        <translation>다음에 다시 묻기</translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>변경 내용 버리기</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복구</translation>
+    </message>
+    <message>
+        <source>Changed by another program</source>
+        <translation>다른 프로그램이 바꾼 파일</translation>
+    </message>
+    <message>
+        <source>%1 has been changed by another program, and differs from the design in this window.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 이 창의 설계와 내용이 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>다시 불러오기</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>다른 이름으로 저장…</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>덮어쓰기</translation>
+    </message>
+    <message>
+        <source>%1 was reloaded, because another program changed it.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 다시 불러왔습니다.</translation>
+    </message>
+    <message>
+        <source>Unsaved changes</source>
+        <translation>저장하지 않은 변경</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>저장 안 함</translation>
+    </message>
+    <message>
+        <source>%1 has unsaved changes.</source>
+        <translation>%1에 저장하지 않은 변경이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Save topology</source>
+        <translation>토폴로지 저장</translation>
+    </message>
+    <message>
+        <source>Topologies (*.yaml)</source>
+        <translation>토폴로지 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>저장</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>저장했습니다.</translation>
+    </message>
+    <message>
+        <source>an untitled topology</source>
+        <translation>저장한 적 없는 토폴로지</translation>
+    </message>
+    <message>
+        <source>Recovery</source>
+        <translation>복구</translation>
+    </message>
+    <message>
+        <source>nines exited with unsaved changes to %1 (autosaved %2). Restore them?</source>
+        <translation>프로그램이 저장하지 않고 종료되었습니다: %1(%2). 복구할까요?</translation>
+    </message>
+    <message>
+        <source>Import a configuration</source>
+        <translation>설정 파일 가져오기</translation>
+    </message>
+    <message>
+        <source>Open a topology, a configuration or a lesson</source>
+        <translation>토폴로지, 설정 파일 또는 실습 열기</translation>
+    </message>
+    <message>
+        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg *.db);;All files (*)</source>
+        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg *.db);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>%1 was not reloaded, because it is now a configuration.</source>
+        <translation>%1: 설정 파일로 바뀌어 다시 불러오지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is a configuration, which nines never overwrites. Save the topology under another name.</source>
+        <translation>%1: 설정 파일은 덮어쓰지 않습니다. 토폴로지를 다른 이름으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Import a folder</source>
+        <translation>폴더 가져오기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::FixSection</name>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>적용</translation>
+    </message>
+    <message>
+        <source>Edit %1</source>
+        <translation>%1 편집</translation>
+    </message>
+    <message>
+        <source>What to fix first</source>
+        <translation>먼저 고칠 것</translation>
+    </message>
+    <message>
+        <source>This design was imported, so its fixes are changes to the configuration.</source>
+        <translation>가져온 설계이므로 개선안은 설정 파일의 변경으로 제시합니다.</translation>
+    </message>
+    <message>
+        <source>Review it</source>
+        <translation>검토하기</translation>
+    </message>
+    <message>
+        <source>Trying changes…</source>
+        <translation>여러 변경을 시험하는 중…</translation>
+    </message>
+    <message>
+        <source>No change that nines tried is worth making.</source>
+        <translation>시험한 변경 중에는 효과가 충분한 것이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Other changes that gain less, or do harm: %1.</source>
+        <translation>효과가 작거나 해로운 다른 변경: %1개.</translation>
+    </message>
+    <message>
+        <source>Hide them</source>
+        <translation>접기</translation>
+    </message>
+    <message>
+        <source>Show them</source>
+        <translation>펼치기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::GradingDialog</name>
+    <message>
+        <source>Grades: %1</source>
+        <translation>성적: %1</translation>
+    </message>
+    <message>
+        <source>Grades</source>
+        <translation>성적</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Score</source>
+        <translation>점수</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>Score sheet</source>
+        <translation>성적표</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>내보내기…</translation>
+    </message>
+    <message>
+        <source>This folder has no homework files.</source>
+        <translation>이 폴더에는 과제 파일이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Files graded: %1 of %2</source>
+        <translation>채점한 파일: %2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>unreadable</source>
+        <translation>읽을 수 없음</translation>
+    </message>
+    <message>
+        <source>Tables (*.csv)</source>
+        <translation>표 (*.csv)</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>%1 파일로 저장했습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::History</name>
+    <message>
+        <source>As opened</source>
+        <translation>처음 연 상태</translation>
+    </message>
+    <message>
+        <source>First version</source>
+        <translation>첫 버전</translation>
+    </message>
+    <message>
+        <source>Restore “%1”</source>
+        <translation>“%1” 상태로 되돌리기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ImportForm</name>
+    <message>
+        <source>Files</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>Before the plan is applied</source>
+        <translation>플랜을 적용하기 전 상태</translation>
+    </message>
+    <message>
+        <source>Import again</source>
+        <translation>다시 가져오기</translation>
+    </message>
+    <message>
+        <source>Read the files again, with these answers</source>
+        <translation>입력한 값으로 파일을 다시 읽습니다</translation>
+    </message>
+    <message>
+        <source>Add files…</source>
+        <translation>파일 추가…</translation>
+    </message>
+    <message>
+        <source>What the files do not say</source>
+        <translation>파일에 없는 정보</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>노드 수</translation>
+    </message>
+    <message>
+        <source>Zones</source>
+        <translation>존 수</translation>
+    </message>
+    <message>
+        <source>Entries</source>
+        <translation>진입점</translation>
+    </message>
+    <message>
+        <source>Optional dependencies</source>
+        <translation>선택적 의존 대상</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>자동</translation>
+    </message>
+    <message>
+        <source>names, separated by commas</source>
+        <translation>이름(쉼표로 구분)</translation>
+    </message>
+    <message>
+        <source>Where requests come in, such as a Service</source>
+        <translation>요청이 들어오는 곳(예: Service)</translation>
+    </message>
+    <message>
+        <source>Dependencies without which requests succeed</source>
+        <translation>없어도 요청이 성공하는 의존 대상</translation>
+    </message>
+    <message>
+        <source>Add files</source>
+        <translation>파일 추가</translation>
+    </message>
+    <message>
+        <source>Configurations (*.yaml *.yml *.json *.conf *.cfg);;All files (*)</source>
+        <translation>설정 파일 (*.yaml *.yml *.json *.conf *.cfg);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>Remove a file</source>
+        <translation>파일 제거</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonController</name>
+    <message>
+        <source>Lesson</source>
+        <translation>실습</translation>
+    </message>
+    <message>
+        <source>The lesson %1 has errors.</source>
+        <translation>%1: 실습 파일에 오류가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Select a component in the diagram first.</source>
+        <translation>먼저 구성도에서 구성 요소를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Save as one file</source>
+        <translation>파일 하나로 저장</translation>
+    </message>
+    <message>
+        <source>Lessons (*.yaml)</source>
+        <translation>실습 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save the handout</source>
+        <translation>유인물 저장</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf);;Web page (*.html)</source>
+        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
+    </message>
+    <message>
+        <source>Save teacher&apos;s notes</source>
+        <translation>교사용 해설 저장</translation>
+    </message>
+    <message>
+        <source>Your answers have not been saved or handed in. End the lesson anyway?</source>
+        <translation>답안을 저장하거나 제출하지 않았습니다. 그래도 실습을 끝낼까요?</translation>
+    </message>
+    <message>
+        <source>%1 holds the answers to a lesson that is not listed here. Open that lesson first.</source>
+        <translation>%1 파일은 목록에 없는 실습의 답안입니다. 그 실습을 먼저 여세요.</translation>
+    </message>
+    <message>
+        <source>An exercise starts from the open design. Draw or open one first.</source>
+        <translation>과제는 열린 설계에서 시작합니다. 먼저 설계를 그리거나 여세요.</translation>
+    </message>
+    <message>
+        <source>Saved %1. Give this file to your students; you can try it under Lessons.</source>
+        <translation>%1 파일로 저장했습니다. 이 파일을 학생에게 나눠 주세요. 실습 탭에서 직접 풀어 볼 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Choose the lesson to grade</source>
+        <translation>채점할 실습 선택</translation>
+    </message>
+    <message>
+        <source>Choose the folder of answers</source>
+        <translation>답안 폴더 선택</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonPanel</name>
+    <message>
+        <source>End lesson</source>
+        <translation>실습 끝내기</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Run it</source>
+        <translation>실행해 보기</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>실습</translation>
+    </message>
+    <message>
+        <source>step %1 of %2</source>
+        <translation>%2단계 중 %1단계</translation>
+    </message>
+    <message>
+        <source>Correct.</source>
+        <translation>맞습니다.</translation>
+    </message>
+    <message>
+        <source>Not quite. Correct answer: %1.</source>
+        <translation>아쉽습니다. 답: %1.</translation>
+    </message>
+    <message>
+        <source>Show single points of failure</source>
+        <translation>단일 장애점 보기</translation>
+    </message>
+    <message>
+        <source>Inject the failure</source>
+        <translation>고장 내고 지켜보기</translation>
+    </message>
+    <message>
+        <source>Compare the two</source>
+        <translation>두 설계 비교하기</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>마침</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>이전</translation>
+    </message>
+    <message>
+        <source>Run it again</source>
+        <translation>다시 실행</translation>
+    </message>
+    <message>
+        <source>Watch it again</source>
+        <translation>다시 보기</translation>
+    </message>
+    <message>
+        <source>Hint %1:</source>
+        <translation>힌트 %1:</translation>
+    </message>
+    <message>
+        <source>Nothing failed, so this question is not graded.</source>
+        <translation>고장이 나지 않아 채점하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>No answer matches the result, so this question is not graded.</source>
+        <translation>결과에 맞는 답이 없어 채점하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>채점</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Saves your answers so far. Open the file later to continue.</source>
+        <translation>지금까지의 답안을 저장합니다. 나중에 그 파일을 열면 이어서 할 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonScorePage</name>
+    <message>
+        <source>Your name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Score sheet</source>
+        <translation>성적표</translation>
+    </message>
+    <message>
+        <source>Hand in…</source>
+        <translation>제출…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Print…</source>
+        <translation>인쇄…</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>이전</translation>
+    </message>
+    <message>
+        <source>End lesson</source>
+        <translation>실습 끝내기</translation>
+    </message>
+    <message>
+        <source>Hand in saves your answers and designs to a file for your teacher.</source>
+        <translation>제출을 클릭하면 답과 설계가 담긴 파일이 만들어집니다. 이 파일을 교사에게 보내세요.</translation>
+    </message>
+    <message>
+        <source>Enter your name first.</source>
+        <translation>먼저 이름을 쓰세요.</translation>
+    </message>
+    <message>
+        <source>Hand in</source>
+        <translation>제출</translation>
+    </message>
+    <message>
+        <source>Homework (*.yaml)</source>
+        <translation>과제 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save score sheet</source>
+        <translation>성적표 저장</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf);;Web page (*.html)</source>
+        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>%1 파일로 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Save answers</source>
+        <translation>답안 저장</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonsPage</name>
+    <message>
+        <source>Lessons</source>
+        <translation>실습</translation>
+    </message>
+    <message>
+        <source>Remove from the list</source>
+        <translation>목록에서 제거</translation>
+    </message>
+    <message>
+        <source>Open a file…</source>
+        <translation>파일 열기…</translation>
+    </message>
+    <message>
+        <source>Set an exercise…</source>
+        <translation>과제 만들기…</translation>
+    </message>
+    <message>
+        <source>Grade a folder…</source>
+        <translation>폴더 채점…</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LibraryPage</name>
+    <message>
+        <source>Search all topics</source>
+        <translation>모든 주제에서 검색</translation>
+    </message>
+    <message>
+        <source>Show all topologies</source>
+        <translation>모든 토폴로지 보기</translation>
+    </message>
+    <message>
+        <source>Matches in other topics: %1</source>
+        <translation>다른 주제에 검색 결과가 %1개 있습니다.</translation>
+    </message>
+    <message>
+        <source>Try fewer words, a product such as Kafka, or a technique such as failover.</source>
+        <translation>검색어를 줄이거나, Kafka 같은 제품 이름 또는 장애 조치 같은 기법으로 검색해 보세요.</translation>
+    </message>
+    <message>
+        <source>Nothing found for “%1”</source>
+        <translation>“%1” 검색 결과가 없습니다</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>모든 주제</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>열기</translation>
+    </message>
+    <message>
+        <source>What it teaches</source>
+        <translation>학습 내용</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>주제</translation>
+    </message>
+    <message>
+        <source>Search, e.g. PostgreSQL, quorum, backup</source>
+        <translation>검색 (예: PostgreSQL, 쿼럼, 백업)</translation>
+    </message>
+    <message>
+        <source>Search the library</source>
+        <translation>라이브러리 검색</translation>
+    </message>
+    <message>
+        <source>Topology library</source>
+        <translation>토폴로지 라이브러리</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LiveStrip</name>
+    <message>
+        <source>Live figures</source>
+        <translation>실시간 수치</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>updating…</source>
+        <translation>갱신 중…</translation>
+    </message>
+    <message>
+        <source>rough; Results has more</source>
+        <translation>대략값, 자세한 값은 결과 탭</translation>
+    </message>
+    <message>
+        <source>%1 before your last edit</source>
+        <translation>마지막 편집 전 %1</translation>
+    </message>
+    <message>
+        <source>down a year until month %1</source>
+        <translation>%1개월째까지 연간 중단 시간</translation>
+    </message>
+    <message>
+        <source>after the last order; %1</source>
+        <translation>마지막 주문 후; %1</translation>
+    </message>
+    <message>
+        <source>down a year</source>
+        <translation>연간 중단 시간</translation>
+    </message>
+    <message>
+        <source>down a run</source>
+        <translation>실행당 중단 시간</translation>
+    </message>
+    <message>
+        <source>lost writes a year</source>
+        <translation>연간 유실된 쓰기</translation>
+    </message>
+    <message>
+        <source>lost writes a run</source>
+        <translation>실행당 유실된 쓰기</translation>
+    </message>
+    <message>
+        <source>a year</source>
+        <translation>연간</translation>
+    </message>
+    <message>
+        <source>a run</source>
+        <translation>실행당</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missed.</source>
+        <translation>%2개 중 %1개 미달.</translation>
+    </message>
+    <message>
+        <source>Not sure yet.</source>
+        <translation>아직 불확실.</translation>
+    </message>
+    <message>
+        <source>All met.</source>
+        <translation>모두 충족.</translation>
+    </message>
+    <message>
+        <source>See causes</source>
+        <translation>원인 보기</translation>
+    </message>
+    <message>
+        <source>See why</source>
+        <translation>이유 보기</translation>
+    </message>
+    <message>
+        <source>Nothing has been bought yet, so there is nothing to simulate.</source>
+        <translation>아직 구매한 것이 없어 시뮬레이션할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The figures appear as soon as users reach a server.</source>
+        <translation>사용자가 서버에 연결되면 수치가 나옵니다.</translation>
+    </message>
+    <message>
+        <source>No figures: %1</source>
+        <translation>수치 없음: %1</translation>
+    </message>
+    <message>
+        <source>See the plan</source>
+        <translation>구매 계획 보기</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>변경 기록</translation>
+    </message>
+    <message>
+        <source>Best fix: %1. %2 (%3)</source>
+        <translation>최선의 개선안: %1. %2 (%3)</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>적용</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>보기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Menus</name>
+    <message>
+        <source>&amp;Run</source>
+        <translation>실행(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>파일(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent</source>
+        <translation>최근 파일 열기(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>편집(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Draw</source>
+        <translation>그리기(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Group &amp;as</source>
+        <translation>그룹 정책(&amp;A)</translation>
+    </message>
+    <message>
+        <source>A&amp;lign</source>
+        <translation>정렬(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>보기(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Lan&amp;guage</source>
+        <translation>언어(&amp;G)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>도움말(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Text si&amp;ze</source>
+        <translation>글자 크기(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>%1: the resulting design is invalid. %2</source>
+        <translation>%1: 변경한 설계가 올바르지 않습니다. %2</translation>
+    </message>
+    <message>
+        <source>&amp;Lesson</source>
+        <translation>실습(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Relation</source>
+        <translation>관계(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::NextStepBar</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
+    </message>
+    <message>
+        <source>Require only %1</source>
+        <translation>최소 정상 수를 %1개로</translation>
+    </message>
+    <message>
+        <source>Add a spare</source>
+        <translation>예비 구성원 추가</translation>
+    </message>
+    <message>
+        <source>%1 needs %2 of its %2 members, so each is a single point of failure.</source>
+        <translation>%1 그룹은 구성원 %2개가 모두 필요하므로 각각이 단일 장애점입니다.</translation>
+    </message>
+    <message>
+        <source>Add both</source>
+        <translation>둘 다 추가</translation>
+    </message>
+    <message>
+        <source>Next: add users to send requests.</source>
+        <translation>다음: 요청할 사용자가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Add users</source>
+        <translation>사용자 추가</translation>
+    </message>
+    <message>
+        <source>Next: add a server to handle requests.</source>
+        <translation>다음: 요청을 처리할 서버가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Add a server</source>
+        <translation>서버 추가</translation>
+    </message>
+    <message>
+        <source>Next: put redundant servers in a group.</source>
+        <translation>다음: 서로 대신할 서버를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Group the servers</source>
+        <translation>서버를 그룹으로 묶기</translation>
+    </message>
+    <message>
+        <source>Next: define the request path.</source>
+        <translation>다음: 요청이 지나는 경로를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Add a service</source>
+        <translation>서비스 추가</translation>
+    </message>
+    <message>
+        <source>Next: no component has failure modes yet.</source>
+        <translation>다음: 아직 고장 모드가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Add default failures</source>
+        <translation>기본 고장 모드 추가</translation>
+    </message>
+    <message>
+        <source>Next: the racks have no failure modes yet.</source>
+        <translation>다음: 랙에 아직 고장 모드가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Add power failures</source>
+        <translation>전원 고장 추가</translation>
+    </message>
+    <message>
+        <source>Next: set an availability target (SLO).</source>
+        <translation>다음: 가용성 목표를 정하세요.</translation>
+    </message>
+    <message>
+        <source>Set to 99.9 %</source>
+        <translation>목표 99.9% 설정</translation>
+    </message>
+    <message>
+        <source>(%1 more)</source>
+        <translation>(외 %1건)</translation>
+    </message>
+    <message>
+        <source>The imported file has no failure rates, so defaults are used.</source>
+        <translation>설정 파일에는 고장률이 없어 nines의 기본값을 썼습니다.</translation>
+    </message>
+    <message>
+        <source>Review rates</source>
+        <translation>살펴보기</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>다음 단계</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>나중에</translation>
+    </message>
+    <message>
+        <source>Next: add a client and a server.</source>
+        <translation>다음: 클라이언트와 서버를 추가하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Outline</name>
+    <message>
+        <source>kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>related to</source>
+        <translation>소속</translation>
+    </message>
+    <message>
+        <source>problems</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Outline: a table of all elements</source>
+        <translation>개요: 전체 구성을 보여 주는 표</translation>
+    </message>
+    <message>
+        <source>component</source>
+        <translation>구성 요소</translation>
+    </message>
+    <message>
+        <source>group</source>
+        <translation>그룹</translation>
+    </message>
+    <message>
+        <source>service</source>
+        <translation>서비스</translation>
+    </message>
+    <message>
+        <source>crew</source>
+        <translation>수리 인력</translation>
+    </message>
+    <message>
+        <source>maintenance</source>
+        <translation>계획된 작업</translation>
+    </message>
+    <message>
+        <source>alert</source>
+        <translation>경보</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PageView</name>
+    <message>
+        <source>Copy as text</source>
+        <translation>텍스트로 복사</translation>
+    </message>
+    <message>
+        <source>Save as PDF or HTML…</source>
+        <translation>PDF 또는 HTML로 저장…</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Save the page</source>
+        <translation>페이지 저장</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>%1에 저장했습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Palette</name>
+    <message>
+        <source>Ready-made group with typical failure, detection and failover times</source>
+        <translation>일반적인 고장, 감지, 장애 조치 시간이 들어 있는 그룹</translation>
+    </message>
+    <message>
+        <source>Holds racks and components, and has an outage every 4 years on average. Drop it on a rack to move only that rack into it.</source>
+        <translation>랙과 구성 요소를 담으며 평균 4년마다 중단됩니다. 랙 위에 놓으면 그 랙만 옮깁니다.</translation>
+    </message>
+    <message>
+        <source>Data centre</source>
+        <translation>데이터 센터</translation>
+    </message>
+    <message>
+        <source>Components: drag one onto the canvas, or press Enter</source>
+        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
+    </message>
+    <message>
+        <source>Templates</source>
+        <translation>템플릿</translation>
+    </message>
+    <message>
+        <source>Balancer pair</source>
+        <translation>로드 밸런서 쌍</translation>
+    </message>
+    <message>
+        <source>Web servers</source>
+        <translation>웹 서버</translation>
+    </message>
+    <message>
+        <source>Database pair</source>
+        <translation>데이터베이스 쌍</translation>
+    </message>
+    <message>
+        <source>Components</source>
+        <translation>구성 요소</translation>
+    </message>
+    <message>
+        <source>Users</source>
+        <translation>사용자</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>서버</translation>
+    </message>
+    <message>
+        <source>Switch</source>
+        <translation>스위치</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>더 보기…</translation>
+    </message>
+    <message>
+        <source>Failure domains</source>
+        <translation>장애 도메인</translation>
+    </message>
+    <message>
+        <source>Rack</source>
+        <translation>랙</translation>
+    </message>
+    <message>
+        <source>Loses power every 3 years on average. Some members of each group move into it.</source>
+        <translation>전원이 3년에 1회 고장 납니다. 각 그룹의 구성원을 나누어 받습니다.</translation>
+    </message>
+    <message>
+        <source>Internet lines</source>
+        <translation>인터넷 회선</translation>
+    </message>
+    <message>
+        <source>Two lines. The second takes over after about a minute, as with OpenWrt mwan3.</source>
+        <translation>회선 두 개입니다. OpenWrt mwan3처럼 약 1분 뒤에 두 번째 회선이 이어받습니다.</translation>
+    </message>
+    <message>
+        <source>Firewall pair</source>
+        <translation>방화벽 쌍</translation>
+    </message>
+    <message>
+        <source>The standby takes over after about 3 s, by VRRP.</source>
+        <translation>VRRP로 약 3초 뒤에 대기 장비가 이어받습니다.</translation>
+    </message>
+    <message>
+        <source>VM cluster</source>
+        <translation>VM 클러스터</translation>
+    </message>
+    <message>
+        <source>Three hosts. Drop servers on them; they restart elsewhere as with vSphere HA.</source>
+        <translation>호스트 세 대입니다. 서버를 끌어다 놓으면 vSphere HA처럼 다른 호스트에서 재시작합니다.</translation>
+    </message>
+    <message>
+        <source>Shared storage for the data of servers.</source>
+        <translation>서버의 데이터를 두는 공유 스토리지입니다.</translation>
+    </message>
+    <message>
+        <source>Nightly backup</source>
+        <translation>야간 백업</translation>
+    </message>
+    <message>
+        <source>Storage of its own, a backup each day, and a restore that takes 4 h.</source>
+        <translation>전용 스토리지에 매일 백업하며, 복원에 4시간이 걸립니다.</translation>
+    </message>
+    <message>
+        <source>Mains power, and a battery that lasts 17 min.</source>
+        <translation>상용 전원과 17분을 버티는 배터리입니다.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>데이터베이스</translation>
+    </message>
+    <message>
+        <source>One server. Make it redundant to get a replica.</source>
+        <translation>서버 한 대입니다. 이중화하면 복제본이 생깁니다.</translation>
+    </message>
+    <message>
+        <source>Cache</source>
+        <translation>캐시</translation>
+    </message>
+    <message>
+        <source>A managed cache, which the servers call.</source>
+        <translation>서버가 호출하는 관리형 캐시입니다.</translation>
+    </message>
+    <message>
+        <source>The service is down whenever it is. Enter the availability of your provider.</source>
+        <translation>이것이 멈추면 서비스도 멈춥니다. 제공 업체의 가용성을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>All requests pass through it first. Enter the availability of your provider.</source>
+        <translation>모든 요청이 먼저 거칩니다. 제공 업체의 가용성을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Service with SLA</source>
+        <translation>외부 서비스</translation>
+    </message>
+    <message>
+        <source>Anything that you rent, such as payments or sign-in. Enter its availability.</source>
+        <translation>결제나 로그인처럼 빌려 쓰는 서비스입니다. 가용성을 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PanelLayout</name>
+    <message>
+        <source>YAML</source>
+        <translation>YAML 텍스트</translation>
+    </message>
+    <message>
+        <source>Basics</source>
+        <translation>주요 속성</translation>
+    </message>
+    <message>
+        <source>All properties</source>
+        <translation>모든 속성</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PlaybackPanel</name>
+    <message>
+        <source>This incident cannot be played.</source>
+        <translation>이 장애는 재생할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>real time</source>
+        <translation>실시간</translation>
+    </message>
+    <message>
+        <source>End playback</source>
+        <translation>재생 끝내기</translation>
+    </message>
+    <message>
+        <source>Start playback</source>
+        <translation>재생 시작</translation>
+    </message>
+    <message>
+        <source>Find an outage</source>
+        <translation>장애 찾기</translation>
+    </message>
+    <message>
+        <source>Jump to the next run in which a service goes down</source>
+        <translation>서비스가 중단되는 다음 실행</translation>
+    </message>
+    <message>
+        <source>run</source>
+        <translation>실행</translation>
+    </message>
+    <message>
+        <source>Run number</source>
+        <translation>실행 번호</translation>
+    </message>
+    <message>
+        <source>skip idle time</source>
+        <translation>이벤트 없는 구간 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Play or pause</source>
+        <translation>재생 또는 일시 정지</translation>
+    </message>
+    <message>
+        <source>Previous event (,)</source>
+        <translation>이전 이벤트로 (,)</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
+        <translation>이전 이벤트로</translation>
+    </message>
+    <message>
+        <source>Next event (.)</source>
+        <translation>다음 이벤트로 (.)</translation>
+    </message>
+    <message>
+        <source>Next event</source>
+        <translation>다음 이벤트로</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>속도</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>타임라인</translation>
+    </message>
+    <message>
+        <source>Event log</source>
+        <translation>이벤트 기록</translation>
+    </message>
+    <message>
+        <source>%1 per second</source>
+        <translation>1초에 %1</translation>
+    </message>
+    <message>
+        <source>The topology has errors. See the Problems panel.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Cannot inject a fault into %1.</source>
+        <translation>%1: 고장 낼 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot repair %1: it has not failed, or is waiting for a repair crew.</source>
+        <translation>%1: 수리 인력을 기다리는 중이거나 고장 나지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>There is no link to cut.</source>
+        <translation>끊을 링크가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Cut until manually repaired</source>
+        <translation>끊기 (직접 수리할 때까지)</translation>
+    </message>
+    <message>
+        <source>Fail until manually repaired</source>
+        <translation>고장 내기 (직접 수리할 때까지)</translation>
+    </message>
+    <message>
+        <source>Fail: %1</source>
+        <translation>고장: %1</translation>
+    </message>
+    <message>
+        <source>Repair now</source>
+        <translation>지금 수리</translation>
+    </message>
+    <message>
+        <source>Isolate: cut all external links</source>
+        <translation>고립: 밖으로 나가는 모든 링크 끊기</translation>
+    </message>
+    <message>
+        <source>Partition from %1</source>
+        <translation>%1와(과) 네트워크 분할</translation>
+    </message>
+    <message>
+        <source>Looking for an outage…</source>
+        <translation>장애를 찾는 중…</translation>
+    </message>
+    <message>
+        <source>No outage found in 100,000 simulated years.</source>
+        <translation>10만 년 동안 장애가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Run %1: a service goes down after %2.</source>
+        <translation>실행 %1: %2 뒤에 서비스가 중단됩니다.</translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>정상</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>중단</translation>
+    </message>
+    <message>
+        <source>, serving %1 of %2 requests/s</source>
+        <translation>, 초당 요청 %2건 중 %1건 처리</translation>
+    </message>
+    <message>
+        <source>lost writes: &lt;b&gt;%1&lt;/b&gt;</source>
+        <translation>유실된 쓰기: &lt;b&gt;%1&lt;/b&gt;</translation>
+    </message>
+    <message>
+        <source>%1 queued in %2</source>
+        <translation>%2에서 %1건 대기</translation>
+    </message>
+    <message>
+        <source>Play or pause (F10)</source>
+        <translation>재생 또는 일시 정지 (F10)</translation>
+    </message>
+    <message>
+        <source>Play back one run. Click a component to fail, repair or disconnect it.</source>
+        <translation>실행 1회를 지켜봅니다. 구성 요소를 클릭하면 고장 내거나 수리하거나 연결을 끊을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Cut the link to %1</source>
+        <translation>%1 쪽 링크 끊기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Problems</name>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation>%1: %2 적용</translation>
+    </message>
+    <message>
+        <source>Fill in %1</source>
+        <translation>%1 채우기</translation>
+    </message>
+    <message>
+        <source>Correct it</source>
+        <translation>고치기</translation>
+    </message>
+    <message>
+        <source>Show the field</source>
+        <translation>입력란 보기</translation>
+    </message>
+    <message>
+        <source>Show in YAML</source>
+        <translation>YAML에서 보기</translation>
+    </message>
+    <message>
+        <source>Use %1</source>
+        <translation>%1 입력</translation>
+    </message>
+    <message>
+        <source>Add missing links</source>
+        <translation>나머지도 연결</translation>
+    </message>
+    <message>
+        <source>Remove failover</source>
+        <translation>장애 조치 제거</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 제거</translation>
+    </message>
+    <message>
+        <source>Where does it belong?</source>
+        <translation>어디에 둘까요?</translation>
+    </message>
+    <message>
+        <source>Spread over the hosts</source>
+        <translation>호스트에 분산</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ProblemsTable</name>
+    <message>
+        <source>line</source>
+        <translation>줄</translation>
+    </message>
+    <message>
+        <source>problem</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>문제</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PropertySheet</name>
+    <message>
+        <source>Remove</source>
+        <translation>제거</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>Properties</source>
+        <translation>속성</translation>
+    </message>
+    <message>
+        <source>Help for the selected key</source>
+        <translation>키 설명</translation>
+    </message>
+    <message>
+        <source>required</source>
+        <translation>필수</translation>
+    </message>
+    <message>
+        <source>+ add %1</source>
+        <translation>+ %1 추가</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>토폴로지</translation>
+    </message>
+    <message>
+        <source>rename</source>
+        <translation>이름 바꾸기</translation>
+    </message>
+    <message numerus="yes">
+        <source>one of %n defined by %1</source>
+        <translation>
+            <numerusform>파일에는 %1, 같은 구성 요소 %n개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 제거</translation>
+    </message>
+    <message>
+        <source>Set %1</source>
+        <translation>%1 설정</translation>
+    </message>
+    <message>
+        <source>Add %1</source>
+        <translation>%1 추가</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>이름:</translation>
+    </message>
+    <message>
+        <source>Select a row to see its description.</source>
+        <translation>행을 선택하면 설명이 나옵니다.</translation>
+    </message>
+    <message>
+        <source>Default: %1 (%2)</source>
+        <translation>기본값: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 항목이 이미 있습니다.</translation>
+    </message>
+    <message>
+        <source>mixed values</source>
+        <translation>여러 값</translation>
+    </message>
+    <message>
+        <source>changes apply to all selected items</source>
+        <translation>여기에 입력하면 선택한 모두에 적용됩니다</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::RelationPicker</name>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 외 %2개</translation>
+    </message>
+    <message>
+        <source>Cable %1 to %2</source>
+        <translation>케이블 연결: %1 – %2</translation>
+    </message>
+    <message>
+        <source>Send requests through %1 before %2</source>
+        <translation>요청이 %2보다 먼저 %1 경유</translation>
+    </message>
+    <message>
+        <source>Run %1 on %2</source>
+        <translation>%2에서 %1 실행</translation>
+    </message>
+    <message>
+        <source>Keep the data of %1 on %2</source>
+        <translation>%1의 데이터를 %2에 저장</translation>
+    </message>
+    <message>
+        <source>Back up %1 to %2</source>
+        <translation>%2에 %1 백업</translation>
+    </message>
+    <message>
+        <source>Replicate %1 to %2</source>
+        <translation>%1의 복제본으로 %2 지정</translation>
+    </message>
+    <message>
+        <source>Put %1 between %2 and %3</source>
+        <translation>%2 – %3 사이에 %1 배치</translation>
+    </message>
+    <message>
+        <source>Put %1 beside %2, as a spare</source>
+        <translation>%2의 예비로 %1 배치</translation>
+    </message>
+    <message>
+        <source>Add %1 to the group %2</source>
+        <translation>%2 그룹에 %1 추가</translation>
+    </message>
+    <message>
+        <source>Put %1 on %2</source>
+        <translation>%2에 %1 배치</translation>
+    </message>
+    <message>
+        <source>Choose a relation</source>
+        <translation>관계 선택</translation>
+    </message>
+    <message>
+        <source>No such relation can be added here.</source>
+        <translation>여기에는 그런 관계를 추가할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Cannot add this relation: %1.</source>
+        <translation>이 관계를 추가할 수 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Let %1 send requests to %2</source>
+        <translation>%1에서 %2(으)로 요청 보내기</translation>
+    </message>
+    <message>
+        <source>Add a separate service, in which %1 call %2</source>
+        <translation>%1이(가) %2을(를) 호출하는 별도 서비스 추가</translation>
+    </message>
+    <message>
+        <source>Let %1 fail whenever %2 is down</source>
+        <translation>%2이(가) 멈추면 %1도 멈춤</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>더 보기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ResultDrawing</name>
+    <message>
+        <source>Edit in Design</source>
+        <translation>설계에서 편집</translation>
+    </message>
+    <message>
+        <source>Results shown on the diagram</source>
+        <translation>구성도에 표시한 결과</translation>
+    </message>
+    <message>
+        <source>Utilisation of each component</source>
+        <translation>구성 요소의 처리 용량 대비 사용률</translation>
+    </message>
+    <message>
+        <source>Share of downtime involving each component</source>
+        <translation>구성 요소가 관여한 중단 시간의 비중</translation>
+    </message>
+    <message>
+        <source>under %1</source>
+        <translation>%1 미만</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ResultsPage</name>
+    <message>
+        <source>Service</source>
+        <translation>서비스</translation>
+    </message>
+    <message>
+        <source>All metrics</source>
+        <translation>모든 수치</translation>
+    </message>
+    <message>
+        <source>Exact</source>
+        <translation>정확한 값</translation>
+    </message>
+    <message>
+        <source>The topology has errors. See the Problems panel.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>No results yet.</source>
+        <translation>아직 결과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Folder for charts and data</source>
+        <translation>차트와 데이터를 저장할 폴더</translation>
+    </message>
+    <message>
+        <source>Save charts</source>
+        <translation>차트 저장</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>요약</translation>
+    </message>
+    <message>
+        <source>Single points of failure</source>
+        <translation>단일 장애점</translation>
+    </message>
+    <message>
+        <source>Load</source>
+        <translation>부하</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>차트</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>How many nines will it have?</source>
+        <translation>가용성은 몇 나인일까요?</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>보고서 저장</translation>
+    </message>
+    <message>
+        <source>Report…</source>
+        <translation>보고서…</translation>
+    </message>
+    <message>
+        <source>Writing the report…</source>
+        <translation>보고서 작성 중…</translation>
+    </message>
+    <message>
+        <source>Saved %1.</source>
+        <translation>저장했습니다: %1</translation>
+    </message>
+    <message>
+        <source>Charts saved: %1.</source>
+        <translation>차트 %1개를 저장했습니다.</translation>
+    </message>
+    <message>
+        <source>Replace these files?</source>
+        <translation>다음 파일을 덮어쓸까요?</translation>
+    </message>
+    <message>
+        <source>On the diagram</source>
+        <translation>구성도에서 보기</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>표</translation>
+    </message>
+    <message>
+        <source>Cut sets</source>
+        <translation>절단 집합</translation>
+    </message>
+    <message>
+        <source>Out of date: the design now has errors.</source>
+        <translation>이전 결과입니다. 지금은 설계에 오류가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Out of date: the design has changed.</source>
+        <translation>이전 결과입니다. 설계가 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>Out of date: the settings have changed. Press Start.</source>
+        <translation>이전 결과입니다. 설정이 바뀌었으니 시작을 누르세요.</translation>
+    </message>
+    <message>
+        <source>There is no design without errors to simulate yet.</source>
+        <translation>시뮬레이션할 수 있는 오류 없는 설계가 아직 없습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ReviewPage</name>
+    <message>
+        <source>Review</source>
+        <translation>검토</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>진행률</translation>
+    </message>
+    <message>
+        <source>Copy as Markdown</source>
+        <translation>Markdown으로 복사</translation>
+    </message>
+    <message>
+        <source>The design has been edited. This page is about the files and ignores those edits.</source>
+        <translation>설계가 편집되었습니다. 이 페이지는 가져온 파일에 대한 것이며 편집 내용은 반영하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The whole change</source>
+        <translation>변경 내용 전체</translation>
+    </message>
+    <message>
+        <source>Copied.</source>
+        <translation>복사했습니다.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>정지</translation>
+    </message>
+    <message>
+        <source>Start the review</source>
+        <translation>검토 시작</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>파일을 읽는 중…</translation>
+    </message>
+    <message>
+        <source>Simulating each change…</source>
+        <translation>변경마다 시뮬레이션하는 중…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::RunControls</name>
+    <message>
+        <source>A run must last at least one SLO window (%1). Enter a longer duration.</source>
+        <translation>실행 기간은 SLO 구간(%1) 이상이어야 합니다. 더 긴 기간을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>정지(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>진행</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>자동</translation>
+    </message>
+    <message>
+        <source>fail&amp;ures only</source>
+        <translation>고장만 시뮬레이션(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Ignore maintenance, human error, traffic surges and growth</source>
+        <translation>계획된 작업, 실수, 부하 급증과 증가 없이 고장만 시뮬레이션합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Runs</source>
+        <translation>실행 횟수(&amp;R)</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>기간</translation>
+    </message>
+    <message>
+        <source>see&amp;d</source>
+        <translation>시드(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>시작(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid run duration. Enter e.g. 1y, 90d or 12h.</source>
+        <translation>&quot;%1&quot; 값은 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
+    </message>
+    <message>
+        <source>Resu&amp;me</source>
+        <translation>계속(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Pause</source>
+        <translation>일시 정지(&amp;P)</translation>
+    </message>
+    <message>
+        <source>compiling…</source>
+        <translation>컴파일 중…</translation>
+    </message>
+    <message>
+        <source>paused at %1 runs</source>
+        <translation>%1회에서 일시 정지</translation>
+    </message>
+    <message>
+        <source>provisional: %1 runs, %2 left</source>
+        <translation>잠정 결과: 실행 %1회, %2 남음</translation>
+    </message>
+    <message>
+        <source>provisional: %1 runs; now sampling rare events and checking assumptions</source>
+        <translation>잠정 결과: 실행 %1회. 희귀 이벤트를 샘플링하고 가정을 확인하는 중</translation>
     </message>
 </context>
 <context>
@@ -1661,2317 +4308,6 @@
     </message>
 </context>
 <context>
-    <name>nines::gui::CanvasView</name>
-    <message>
-        <source>Every replica has a replication stream. Delete the replica instead.</source>
-        <translation>복제본에는 항상 복제 스트림이 있습니다. 대신 복제본을 삭제하세요.</translation>
-    </message>
-    <message>
-        <source>The design will be drawn once the error in line %1 is corrected.</source>
-        <translation>%1행의 오류를 고치면 구성도가 표시됩니다.</translation>
-    </message>
-    <message>
-        <source>Add %1</source>
-        <translation>%1 추가</translation>
-    </message>
-    <message>
-        <source>The text is not valid YAML. Fix it first.</source>
-        <translation>텍스트가 YAML이 아닙니다. 먼저 고치세요.</translation>
-    </message>
-    <message>
-        <source>Delete %1</source>
-        <translation>%1 삭제</translation>
-    </message>
-    <message>
-        <source>Paste</source>
-        <translation>붙여넣기</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>복제</translation>
-    </message>
-    <message>
-        <source>Align</source>
-        <translation>정렬</translation>
-    </message>
-    <message>
-        <source>Automatic layout</source>
-        <translation>자동 배치</translation>
-    </message>
-    <message>
-        <source>Select the members of the group first.</source>
-        <translation>먼저 그룹의 구성원을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Create group %1</source>
-        <translation>%1 그룹 만들기</translation>
-    </message>
-    <message>
-        <source>First select the components for the failure domain.</source>
-        <translation>먼저 도메인에 넣을 구성 요소를 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Add to failure domain %1</source>
-        <translation>%1 장애 도메인에 넣기</translation>
-    </message>
-    <message>
-        <source>Select two or more components. They will be linked to the first network device selected.</source>
-        <translation>연결할 구성 요소를 둘 이상 선택하세요. 모두 첫 네트워크 장비에 연결됩니다.</translation>
-    </message>
-    <message>
-        <source>Link</source>
-        <translation>연결</translation>
-    </message>
-    <message>
-        <source>A service needs a client and at least one group. Add those first.</source>
-        <translation>서비스는 클라이언트에서 그룹을 거쳐 갑니다. 먼저 클라이언트와 그룹을 그리세요.</translation>
-    </message>
-    <message>
-        <source>Add service %1</source>
-        <translation>%1 서비스 추가</translation>
-    </message>
-    <message>
-        <source>Add replication stream</source>
-        <translation>복제 스트림 추가</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>이동</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>잘라내기</translation>
-    </message>
-    <message>
-        <source>Link group members</source>
-        <translation>구성원 연결</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>Clone %1</source>
-        <translation>%1 같은 것 하나 더</translation>
-    </message>
-    <message>
-        <source>server</source>
-        <translation>서버</translation>
-    </message>
-    <message>
-        <source>users</source>
-        <translation>사용자</translation>
-    </message>
-    <message>
-        <source>Automatic layout is on. To align components, choose Draw &gt; Manual layout.</source>
-        <translation>자동 배치가 켜져 있습니다. 직접 정렬하려면 '그리기'에서 '자유 배치'를 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Manual layout</source>
-        <translation>자유 배치</translation>
-    </message>
-    <message>
-        <source>Cannot add this to the design: %1.</source>
-        <translation>이 설계에는 추가할 수 없습니다: %1.</translation>
-    </message>
-    <message>
-        <source>Cannot move: group %1 would be empty.</source>
-        <translation>%1 그룹에 구성원이 남지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Delete %1 items</source>
-        <translation>%1개 삭제</translation>
-    </message>
-    <message>
-        <source>First select a component or a group.</source>
-        <translation>먼저 구성 요소나 그룹을 선택하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ChartView</name>
-    <message>
-        <source>Save chart or data…</source>
-        <translation>차트나 데이터 저장…</translation>
-    </message>
-    <message>
-        <source>Copy image</source>
-        <translation>이미지 복사</translation>
-    </message>
-    <message>
-        <source>Copy data</source>
-        <translation>데이터 복사</translation>
-    </message>
-    <message>
-        <source>Print…</source>
-        <translation>인쇄…</translation>
-    </message>
-    <message>
-        <source>Save chart or data</source>
-        <translation>차트나 데이터 저장</translation>
-    </message>
-    <message>
-        <source>Data (*.csv)</source>
-        <translation>데이터 (*.csv)</translation>
-    </message>
-    <message>
-        <source>Save chart</source>
-        <translation>차트 저장</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ComparePage</name>
-    <message>
-        <source>This rewrites the file without some of its comments or types. Continue?</source>
-        <translation>파일을 다시 쓰면서 주석이나 유형 정의가 일부 사라집니다. 계속할까요?</translation>
-    </message>
-    <message>
-        <source>The open design is not among the compared ones, or was edited since. Replace it all the same?</source>
-        <translation>열린 설계가 비교 목록에 없거나 비교한 뒤에 수정되었습니다. 그래도 바꿀까요?</translation>
-    </message>
-    <message>
-        <source>The design is now “%1”. Undo brings the previous one back.</source>
-        <translation>‘%1’ 설계를 채택했습니다. 실행 취소로 되돌릴 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Keep %1</source>
-        <translation>%1 채택</translation>
-    </message>
-    <message>
-        <source>Add current design</source>
-        <translation>열린 설계 추가</translation>
-    </message>
-    <message>
-        <source>Add a file…</source>
-        <translation>파일 추가…</translation>
-    </message>
-    <message>
-        <source>Add from the library…</source>
-        <translation>라이브러리에서 추가…</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>제거</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>자동</translation>
-    </message>
-    <message>
-        <source>Number of runs</source>
-        <translation>실행 횟수</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>정지</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Designs; the first is the baseline</source>
-        <translation>설계 목록. 첫 설계가 비교 기준입니다</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>차이</translation>
-    </message>
-    <message>
-        <source>design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
-        <source>metric</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>baseline</source>
-        <translation>기준</translation>
-    </message>
-    <message>
-        <source>this design</source>
-        <translation>이 설계</translation>
-    </message>
-    <message>
-        <source>difference</source>
-        <translation>차이</translation>
-    </message>
-    <message>
-        <source>verdict</source>
-        <translation>의미</translation>
-    </message>
-    <message>
-        <source>Add files</source>
-        <translation>파일 추가</translation>
-    </message>
-    <message>
-        <source>Topologies (*.yaml *.yml *.json)</source>
-        <translation>토폴로지 (*.yaml *.yml *.json)</translation>
-    </message>
-    <message>
-        <source>Add from the library</source>
-        <translation>라이브러리에서 추가</translation>
-    </message>
-    <message>
-        <source>Topology:</source>
-        <translation>토폴로지:</translation>
-    </message>
-    <message>
-        <source>running…</source>
-        <translation>실행 중…</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>%1 has errors. Open it to see them.</source>
-        <translation>%1에 문제가 있습니다. 열어서 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Add at least two designs to compare.</source>
-        <translation>비교할 설계를 둘 이상 추가하세요.</translation>
-    </message>
-    <message>
-        <source>%1 % done</source>
-        <translation>%1% 완료</translation>
-    </message>
-    <message>
-        <source>no difference</source>
-        <translation>차이 없음</translation>
-    </message>
-    <message>
-        <source>no clear difference; more runs may show one</source>
-        <translation>뚜렷한 차이 없음. 실행 횟수를 늘리면 차이가 나타날 수 있음</translation>
-    </message>
-    <message>
-        <source>not significant</source>
-        <translation>유의하지 않음</translation>
-    </message>
-    <message>
-        <source>significantly less</source>
-        <translation>유의하게 적음</translation>
-    </message>
-    <message>
-        <source>significantly more</source>
-        <translation>유의하게 많음</translation>
-    </message>
-    <message>
-        <source>; as precise as %1 times as many independent runs</source>
-        <translation>, 공통 난수로 실행 %1배의 정밀도</translation>
-    </message>
-    <message>
-        <source>nines</source>
-        <translation>나인</translation>
-    </message>
-    <message>
-        <source>cost per year</source>
-        <translation>연간 비용</translation>
-    </message>
-    <message>
-        <source>Baseline: the other designs are compared with this one.</source>
-        <translation>나머지 설계를 이 설계와 비교합니다.</translation>
-    </message>
-    <message>
-        <source>Double-click to rename.</source>
-        <translation>두 번 클릭하면 이름을 바꿀 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>%1 has no service named %2, so the designs cannot be compared. Use the same service name in both.</source>
-        <translation>%1에 %2 서비스가 없어 두 설계를 비교할 수 없습니다. 서비스 이름을 같게 맞추세요.</translation>
-    </message>
-    <message>
-        <source>%1 has no service named %2.</source>
-        <translation>%1에 %2 서비스가 없습니다.</translation>
-    </message>
-    <message>
-        <source>%1 is priced in %2, but %3 in %4. Use the same currency in all designs.</source>
-        <translation>%1의 가격은 %2, %3의 가격은 %4입니다. 통화를 하나로 맞추세요.</translation>
-    </message>
-    <message>
-        <source>Comparison</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>요약</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>차트</translation>
-    </message>
-    <message>
-        <source>All metrics</source>
-        <translation>모든 수치</translation>
-    </message>
-    <message>
-        <source>Add a design</source>
-        <translation>설계 추가</translation>
-    </message>
-    <message>
-        <source>Years</source>
-        <translation>기간(년)</translation>
-    </message>
-    <message>
-        <source>All designs</source>
-        <translation>모든 설계</translation>
-    </message>
-    <message>
-        <source>Press Compare.</source>
-        <translation>&apos;비교&apos;를 클릭하세요.</translation>
-    </message>
-    <message>
-        <source>%1 is a configuration. Import it, then add the current design.</source>
-        <translation>%1: 설정 파일입니다. 먼저 가져온 뒤 현재 설계를 추가하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Diagram</name>
-    <message>
-        <source>cannot replicate: no network path between them</source>
-        <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
-    </message>
-    <message>
-        <source>never fails</source>
-        <translation>고장 없음</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Document</name>
-    <message>
-        <source>Make %1 redundant</source>
-        <translation>%1 이중화</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>다시 불러오기</translation>
-    </message>
-    <message>
-        <source>untitled</source>
-        <translation>제목 없음</translation>
-    </message>
-    <message>
-        <source>Typing</source>
-        <translation>입력</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ExactView</name>
-    <message>
-        <source>Simulate instead</source>
-        <translation>대신 시뮬레이션</translation>
-    </message>
-    <message>
-        <source>Solve with exponential times</source>
-        <translation>지수 분포로 바꿔 계산</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>정지</translation>
-    </message>
-    <message>
-        <source>Solve &amp;exactly</source>
-        <translation>정확한 값 계산(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Solving the Markov chain…</source>
-        <translation>같은 모델의 마르코프 연쇄를 계산하는 중…</translation>
-    </message>
-    <message>
-        <source>Not solved: %1</source>
-        <translation>계산할 수 없음: %1</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Exact</source>
-        <translation>정확한 값</translation>
-    </message>
-    <message>
-        <source>If all distributions are exponential, a Markov chain gives exact results with no sampling error.</source>
-        <translation>모든 시간이 지수 분포를 따르면 마르코프 체인으로 난수 없이 정확한 값을 구합니다.</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ExerciseBox</name>
-    <message>
-        <source> (Ctrl+click to select several)</source>
-        <translation> (여러 개는 Ctrl+클릭)</translation>
-    </message>
-    <message>
-        <source>Your answer</source>
-        <translation>계산한 값</translation>
-    </message>
-    <message>
-        <source>e.g. 99.5 %</source>
-        <translation>예: 99.5%</translation>
-    </message>
-    <message>
-        <source>e.g. 2.5 h</source>
-        <translation>예: 2.5시간</translation>
-    </message>
-    <message>
-        <source>Make redundant</source>
-        <translation>이중화</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>제거</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>실행 취소</translation>
-    </message>
-    <message>
-        <source>Hint %1 of %2</source>
-        <translation>힌트 %1/%2</translation>
-    </message>
-    <message>
-        <source>Solution</source>
-        <translation>정답</translation>
-    </message>
-    <message>
-        <source>Check</source>
-        <translation>채점</translation>
-    </message>
-    <message>
-        <source>Checking…</source>
-        <translation>채점 중…</translation>
-    </message>
-    <message>
-        <source>If you view the solution, this exercise scores no point.</source>
-        <translation>정답을 보면 이 문제는 점수가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Goals</source>
-        <translation>목표</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ImportForm</name>
-    <message>
-        <source>Files</source>
-        <translation>파일</translation>
-    </message>
-    <message>
-        <source>Before the plan is applied</source>
-        <translation>플랜을 적용하기 전 상태</translation>
-    </message>
-    <message>
-        <source>Import again</source>
-        <translation>다시 가져오기</translation>
-    </message>
-    <message>
-        <source>Read the files again, with these answers</source>
-        <translation>입력한 값으로 파일을 다시 읽습니다</translation>
-    </message>
-    <message>
-        <source>Add files…</source>
-        <translation>파일 추가…</translation>
-    </message>
-    <message>
-        <source>What the files do not say</source>
-        <translation>파일에 없는 정보</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>노드 수</translation>
-    </message>
-    <message>
-        <source>Zones</source>
-        <translation>존 수</translation>
-    </message>
-    <message>
-        <source>Entries</source>
-        <translation>진입점</translation>
-    </message>
-    <message>
-        <source>Optional dependencies</source>
-        <translation>선택적 의존 대상</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>자동</translation>
-    </message>
-    <message>
-        <source>names, separated by commas</source>
-        <translation>이름(쉼표로 구분)</translation>
-    </message>
-    <message>
-        <source>Where requests come in, such as a Service</source>
-        <translation>요청이 들어오는 곳(예: Service)</translation>
-    </message>
-    <message>
-        <source>Dependencies without which requests succeed</source>
-        <translation>없어도 요청이 성공하는 의존 대상</translation>
-    </message>
-    <message>
-        <source>Add files</source>
-        <translation>파일 추가</translation>
-    </message>
-    <message>
-        <source>Configurations (*.yaml *.yml *.json *.conf *.cfg);;All files (*)</source>
-        <translation>설정 파일 (*.yaml *.yml *.json *.conf *.cfg);;모든 파일 (*)</translation>
-    </message>
-    <message>
-        <source>Remove a file</source>
-        <translation>파일 제거</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::LessonScorePage</name>
-    <message>
-        <source>Your name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>Score sheet</source>
-        <translation>성적표</translation>
-    </message>
-    <message>
-        <source>Hand in…</source>
-        <translation>제출…</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
-        <source>Print…</source>
-        <translation>인쇄…</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>이전</translation>
-    </message>
-    <message>
-        <source>End lesson</source>
-        <translation>실습 끝내기</translation>
-    </message>
-    <message>
-        <source>Hand in saves your answers and designs to a file for your teacher.</source>
-        <translation>제출을 클릭하면 답과 설계가 담긴 파일이 만들어집니다. 이 파일을 교사에게 보내세요.</translation>
-    </message>
-    <message>
-        <source>Enter your name first.</source>
-        <translation>먼저 이름을 쓰세요.</translation>
-    </message>
-    <message>
-        <source>Hand in</source>
-        <translation>제출</translation>
-    </message>
-    <message>
-        <source>Homework (*.yaml)</source>
-        <translation>과제 (*.yaml)</translation>
-    </message>
-    <message>
-        <source>Save score sheet</source>
-        <translation>성적표 저장</translation>
-    </message>
-    <message>
-        <source>PDF (*.pdf);;Web page (*.html)</source>
-        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
-    </message>
-    <message>
-        <source>Saved as %1.</source>
-        <translation>%1 파일로 저장했습니다.</translation>
-    </message>
-    <message>
-        <source>Save answers</source>
-        <translation>답안 저장</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::LessonPanel</name>
-    <message>
-        <source>End lesson</source>
-        <translation>실습 끝내기</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>다음</translation>
-    </message>
-    <message>
-        <source>Run it</source>
-        <translation>실행해 보기</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>step %1 of %2</source>
-        <translation>%2단계 중 %1단계</translation>
-    </message>
-    <message>
-        <source>Correct.</source>
-        <translation>맞습니다.</translation>
-    </message>
-    <message>
-        <source>Not quite. Correct answer: %1.</source>
-        <translation>아쉽습니다. 답: %1.</translation>
-    </message>
-    <message>
-        <source>Show single points of failure</source>
-        <translation>단일 장애점 보기</translation>
-    </message>
-    <message>
-        <source>Inject the failure</source>
-        <translation>고장 내고 지켜보기</translation>
-    </message>
-    <message>
-        <source>Compare the two</source>
-        <translation>두 설계 비교하기</translation>
-    </message>
-    <message>
-        <source>Finish</source>
-        <translation>마침</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>이전</translation>
-    </message>
-    <message>
-        <source>Run it again</source>
-        <translation>다시 실행</translation>
-    </message>
-    <message>
-        <source>Watch it again</source>
-        <translation>다시 보기</translation>
-    </message>
-    <message>
-        <source>Hint %1:</source>
-        <translation>힌트 %1:</translation>
-    </message>
-    <message>
-        <source>Nothing failed, so this question is not graded.</source>
-        <translation>고장이 나지 않아 채점하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>No answer matches the result, so this question is not graded.</source>
-        <translation>결과에 맞는 답이 없어 채점하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>Check</source>
-        <translation>채점</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>건너뛰기</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
-        <source>Saves your answers so far. Open the file later to continue.</source>
-        <translation>지금까지의 답안을 저장합니다. 나중에 그 파일을 열면 이어서 할 수 있습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::LessonsPage</name>
-    <message>
-        <source>Lessons</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>Remove from the list</source>
-        <translation>목록에서 제거</translation>
-    </message>
-    <message>
-        <source>Open a file…</source>
-        <translation>파일 열기…</translation>
-    </message>
-    <message>
-        <source>Set an exercise…</source>
-        <translation>과제 만들기…</translation>
-    </message>
-    <message>
-        <source>Grade a folder…</source>
-        <translation>폴더 채점…</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Actions</name>
-    <message>
-        <source>Li&amp;brary</source>
-        <translation>라이브러리(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;New</source>
-        <translation>새로 만들기(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Open…</source>
-        <translation>열기(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>&amp;Save</source>
-        <translation>저장(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Save &amp;as…</source>
-        <translation>다른 이름으로 저장(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Save &amp;diagram…</source>
-        <translation>구성도 저장(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Save diagram</source>
-        <translation>구성도 저장</translation>
-    </message>
-    <message>
-        <source>Save all &amp;charts and their data…</source>
-        <translation>모든 차트와 데이터 저장(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>Save all &amp;metrics…</source>
-        <translation>모든 수치 저장(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>No results yet.</source>
-        <translation>아직 결과가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Save all metrics</source>
-        <translation>모든 수치 저장</translation>
-    </message>
-    <message>
-        <source>Data (*.csv);;JSON (*.json)</source>
-        <translation>데이터 (*.csv);;JSON (*.json)</translation>
-    </message>
-    <message>
-        <source>&amp;Quit</source>
-        <translation>끝내기(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo: %1</source>
-        <translation>실행 취소(&amp;U): %1</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>실행 취소(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo: %1</source>
-        <translation>다시 실행(&amp;R): %1</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>다시 실행(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cu&amp;t</source>
-        <translation>잘라내기(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy</source>
-        <translation>복사(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Paste</source>
-        <translation>붙여넣기(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Duplicate</source>
-        <translation>복제(&amp;D)</translation>
-    </message>
-    <message>
-        <source>De&amp;lete</source>
-        <translation>삭제(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Select &amp;all</source>
-        <translation>모두 선택(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Rename… (F2)</source>
-        <translation>이름 바꾸기(&amp;R)… (F2)</translation>
-    </message>
-    <message>
-        <source>Draw &amp;links</source>
-        <translation>링크 그리기(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Draw replication &amp;streams</source>
-        <translation>복제 스트림 그리기(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Lin&amp;k selection</source>
-        <translation>선택 항목 연결(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Group selection</source>
-        <translation>선택 항목을 그룹으로 묶기(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Put in a failure &amp;domain</source>
-        <translation>장애 도메인에 넣기(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Add a s&amp;ervice</source>
-        <translation>서비스 추가(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Align &amp;left</source>
-        <translation>왼쪽 맞춤(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Align &amp;right</source>
-        <translation>오른쪽 맞춤(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Align &amp;top</source>
-        <translation>위쪽 맞춤(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Align &amp;bottom</source>
-        <translation>아래쪽 맞춤(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Arrange in a ro&amp;w</source>
-        <translation>가로로 나란히(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Arrange in a &amp;column</source>
-        <translation>세로로 나란히(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Aut&amp;omatic layout</source>
-        <translation>자동 배치(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;in</source>
-        <translation>확대(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Zoom &amp;out</source>
-        <translation>축소(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Fit to window</source>
-        <translation>창에 맞추기(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Dar&amp;k theme</source>
-        <translation>어두운 테마(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Design</source>
-        <translation>설계(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Results</source>
-        <translation>결과(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Compare</source>
-        <translation>비교(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Lessons</source>
-        <translation>실습(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Problems</source>
-        <translation>문제(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Outline</source>
-        <translation>개요(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Play&amp;back</source>
-        <translation>재생(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Structure</source>
-        <translation>구조(&amp;S)</translation>
-    </message>
-    <message>
-        <source>P&amp;roperties</source>
-        <translation>속성(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;YAML</source>
-        <translation>YAML 텍스트(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>실행(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause or resume</source>
-        <translation>일시 정지 또는 계속(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>정지(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Solve &amp;exactly</source>
-        <translation>정확한 값 계산(&amp;E)</translation>
-    </message>
-    <message>
-        <source>Find single points of &amp;failure</source>
-        <translation>단일 장애점 찾기(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Start or end pl&amp;ayback</source>
-        <translation>재생 시작 또는 끝(&amp;A)</translation>
-    </message>
-    <message>
-        <source>P&amp;lay or pause</source>
-        <translation>재생 또는 일시 정지(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Next event</source>
-        <translation>다음 이벤트로(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Step &amp;back one event</source>
-        <translation>이전 이벤트로(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Add to the &amp;comparison</source>
-        <translation>비교에 추가(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;About nines</source>
-        <translation>nines 정보(&amp;A)</translation>
-    </message>
-    <message>
-        <source>About nines</source>
-        <translation>nines 정보</translation>
-    </message>
-    <message>
-        <source>How many nines will it have? A simulator of high-availability topologies.</source>
-        <translation>가용성은 몇 나인일까요? 고가용성 토폴로지 시뮬레이터입니다.</translation>
-    </message>
-    <message>
-        <source>The GUI is licensed under GPL 3 because it uses Qt Charts.</source>
-        <translation>이 GUI는 Qt Charts를 사용하므로 GPL 3 라이선스를 따릅니다.</translation>
-    </message>
-    <message>
-        <source>&amp;Presentation</source>
-        <translation>발표 모드(&amp;P)</translation>
-    </message>
-    <message>
-        <source>S&amp;tart page</source>
-        <translation>시작 페이지(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Import…</source>
-        <translation>가져오기(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>&amp;Print…</source>
-        <translation>인쇄(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>&amp;Manual layout</source>
-        <translation>자유 배치(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Bas&amp;ics</source>
-        <translation>주요 속성(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Pl&amp;an</source>
-        <translation>구매 계획(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Make red&amp;undant</source>
-        <translation>이 구성 요소 이중화(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Save as &amp;one file…</source>
-        <translation>파일 하나로 저장(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Save the &amp;handout…</source>
-        <translation>유인물 저장(&amp;H)…</translation>
-    </message>
-    <message>
-        <source>Save teacher's &amp;notes…</source>
-        <translation>교사용 해설 저장(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Import a &amp;folder…</source>
-        <translation>폴더 가져오기(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>Re&amp;view</source>
-        <translation>검토(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Re&amp;view the imported files</source>
-        <translation>가져온 파일 검토(&amp;V)</translation>
-    </message>
-    <message>
-        <source>St&amp;udies</source>
-        <translation>스터디(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Find…</source>
-        <translation>찾기(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>Exported the diagram to %1.</source>
-        <translation>구성도를 내보냈습니다: %1</translation>
-    </message>
-    <message>
-        <source>Ca&amp;ble to…</source>
-        <translation>케이블 연결(&amp;B)…</translation>
-    </message>
-    <message>
-        <source>&amp;Calls…</source>
-        <translation>호출 대상(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>&amp;Needs…</source>
-        <translation>의존 대상(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>&amp;Runs on…</source>
-        <translation>실행할 호스트(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Keeps its &amp;data on…</source>
-        <translation>데이터를 둘 곳(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>Backs &amp;up to…</source>
-        <translation>백업할 곳(&amp;U)…</translation>
-    </message>
-    <message>
-        <source>&amp;Put in the path…</source>
-        <translation>경로에 넣기(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Set an &amp;exercise…</source>
-        <translation>과제 만들기(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>&amp;Grade a folder…</source>
-        <translation>폴더 채점(&amp;G)…</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::DesignViews</name>
-    <message>
-        <source>Name:</source>
-        <translation>이름:</translation>
-    </message>
-    <message>
-        <source>Canvas; the Outline panel shows the same content as a table</source>
-        <translation>캔버스. 같은 내용이 개요에 표로 있습니다</translation>
-    </message>
-    <message>
-        <source>Rename %1</source>
-        <translation>%1 이름 바꾸기</translation>
-    </message>
-    <message>
-        <source>Rename %1 to %2</source>
-        <translation>이름 바꾸기: %1 → %2</translation>
-    </message>
-    <message>
-        <source>%1: cannot apply this edit automatically. Make it in the YAML tab.</source>
-        <translation>%1: 자동으로 적용할 수 없습니다. YAML 텍스트에서 직접 고치세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::FileController</name>
-    <message>
-        <source>Ask next time</source>
-        <translation>다음에 다시 묻기</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>변경 내용 버리기</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>복구</translation>
-    </message>
-    <message>
-        <source>Changed by another program</source>
-        <translation>다른 프로그램이 바꾼 파일</translation>
-    </message>
-    <message>
-        <source>%1 has been changed by another program, and differs from the design in this window.</source>
-        <translation>다른 프로그램이 %1 파일을 바꾸어 이 창의 설계와 내용이 다릅니다.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>다시 불러오기</translation>
-    </message>
-    <message>
-        <source>Save as…</source>
-        <translation>다른 이름으로 저장…</translation>
-    </message>
-    <message>
-        <source>Overwrite</source>
-        <translation>덮어쓰기</translation>
-    </message>
-    <message>
-        <source>%1 was reloaded, because another program changed it.</source>
-        <translation>다른 프로그램이 %1 파일을 바꾸어 다시 불러왔습니다.</translation>
-    </message>
-    <message>
-        <source>Unsaved changes</source>
-        <translation>저장하지 않은 변경</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>저장 안 함</translation>
-    </message>
-    <message>
-        <source>%1 has unsaved changes.</source>
-        <translation>%1에 저장하지 않은 변경이 있습니다.</translation>
-    </message>
-    <message>
-        <source>Save topology</source>
-        <translation>토폴로지 저장</translation>
-    </message>
-    <message>
-        <source>Topologies (*.yaml)</source>
-        <translation>토폴로지 (*.yaml)</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>저장</translation>
-    </message>
-    <message>
-        <source>Saved.</source>
-        <translation>저장했습니다.</translation>
-    </message>
-    <message>
-        <source>an untitled topology</source>
-        <translation>저장한 적 없는 토폴로지</translation>
-    </message>
-    <message>
-        <source>Recovery</source>
-        <translation>복구</translation>
-    </message>
-    <message>
-        <source>nines exited with unsaved changes to %1 (autosaved %2). Restore them?</source>
-        <translation>프로그램이 저장하지 않고 종료되었습니다: %1(%2). 복구할까요?</translation>
-    </message>
-    <message>
-        <source>Import a configuration</source>
-        <translation>설정 파일 가져오기</translation>
-    </message>
-    <message>
-        <source>Open a topology, a configuration or a lesson</source>
-        <translation>토폴로지, 설정 파일 또는 실습 열기</translation>
-    </message>
-    <message>
-        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg *.db);;All files (*)</source>
-        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg *.db);;모든 파일 (*)</translation>
-    </message>
-    <message>
-        <source>%1 was not reloaded, because it is now a configuration.</source>
-        <translation>%1: 설정 파일로 바뀌어 다시 불러오지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 is a configuration, which nines never overwrites. Save the topology under another name.</source>
-        <translation>%1: 설정 파일은 덮어쓰지 않습니다. 토폴로지를 다른 이름으로 저장하세요.</translation>
-    </message>
-    <message>
-        <source>Import a folder</source>
-        <translation>폴더 가져오기</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::LessonController</name>
-    <message>
-        <source>Lesson</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>The lesson %1 has errors.</source>
-        <translation>%1: 실습 파일에 오류가 있습니다.</translation>
-    </message>
-    <message>
-        <source>Select a component in the diagram first.</source>
-        <translation>먼저 구성도에서 구성 요소를 클릭하세요.</translation>
-    </message>
-    <message>
-        <source>Save as one file</source>
-        <translation>파일 하나로 저장</translation>
-    </message>
-    <message>
-        <source>Lessons (*.yaml)</source>
-        <translation>실습 (*.yaml)</translation>
-    </message>
-    <message>
-        <source>Save the handout</source>
-        <translation>유인물 저장</translation>
-    </message>
-    <message>
-        <source>PDF (*.pdf);;Web page (*.html)</source>
-        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
-    </message>
-    <message>
-        <source>Save teacher's notes</source>
-        <translation>교사용 해설 저장</translation>
-    </message>
-    <message>
-        <source>Your answers have not been saved or handed in. End the lesson anyway?</source>
-        <translation>답안을 저장하거나 제출하지 않았습니다. 그래도 실습을 끝낼까요?</translation>
-    </message>
-    <message>
-        <source>%1 holds the answers to a lesson that is not listed here. Open that lesson first.</source>
-        <translation>%1 파일은 목록에 없는 실습의 답안입니다. 그 실습을 먼저 여세요.</translation>
-    </message>
-    <message>
-        <source>An exercise starts from the open design. Draw or open one first.</source>
-        <translation>과제는 열린 설계에서 시작합니다. 먼저 설계를 그리거나 여세요.</translation>
-    </message>
-    <message>
-        <source>Saved %1. Give this file to your students; you can try it under Lessons.</source>
-        <translation>%1 파일로 저장했습니다. 이 파일을 학생에게 나눠 주세요. 실습 탭에서 직접 풀어 볼 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Choose the lesson to grade</source>
-        <translation>채점할 실습 선택</translation>
-    </message>
-    <message>
-        <source>Choose the folder of answers</source>
-        <translation>답안 폴더 선택</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Menus</name>
-    <message>
-        <source>&amp;Run</source>
-        <translation>실행(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>파일(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent</source>
-        <translation>최근 파일 열기(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>편집(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Draw</source>
-        <translation>그리기(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Group &amp;as</source>
-        <translation>그룹 정책(&amp;A)</translation>
-    </message>
-    <message>
-        <source>A&amp;lign</source>
-        <translation>정렬(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>보기(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Lan&amp;guage</source>
-        <translation>언어(&amp;G)</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>도움말(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Text si&amp;ze</source>
-        <translation>글자 크기(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>%1: the resulting design is invalid. %2</source>
-        <translation>%1: 변경한 설계가 올바르지 않습니다. %2</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
-        <source>&amp;Lesson</source>
-        <translation>실습(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Relation</source>
-        <translation>관계(&amp;R)</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PanelLayout</name>
-    <message>
-        <source>YAML</source>
-        <translation>YAML 텍스트</translation>
-    </message>
-    <message>
-        <source>Basics</source>
-        <translation>주요 속성</translation>
-    </message>
-    <message>
-        <source>All properties</source>
-        <translation>모든 속성</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::StatusBar</name>
-    <message>
-        <source>Outline</source>
-        <translation>개요</translation>
-    </message>
-    <message>
-        <source>Playback</source>
-        <translation>재생</translation>
-    </message>
-    <message>
-        <source>Structure</source>
-        <translation>구조</translation>
-    </message>
-    <message>
-        <source>Problems (%1)</source>
-        <translation>문제 (%1)</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>문제 없음</translation>
-    </message>
-    <message>
-        <source>%1 components, %2 collapsed</source>
-        <translation>구성 요소 %1개, 그중 %2개는 겹쳐 표시</translation>
-    </message>
-    <message>
-        <source>%1; 95 % confidence intervals</source>
-        <translation>%1, 범위는 95% 신뢰 구간</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ProblemsTable</name>
-    <message>
-        <source>line</source>
-        <translation>줄</translation>
-    </message>
-    <message>
-        <source>problem</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>문제</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Outline</name>
-    <message>
-        <source>kind</source>
-        <translation>종류</translation>
-    </message>
-    <message>
-        <source>name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>related to</source>
-        <translation>소속</translation>
-    </message>
-    <message>
-        <source>problems</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Outline: a table of all elements</source>
-        <translation>개요: 전체 구성을 보여 주는 표</translation>
-    </message>
-    <message>
-        <source>component</source>
-        <translation>구성 요소</translation>
-    </message>
-    <message>
-        <source>group</source>
-        <translation>그룹</translation>
-    </message>
-    <message>
-        <source>service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>crew</source>
-        <translation>수리 인력</translation>
-    </message>
-    <message>
-        <source>maintenance</source>
-        <translation>계획된 작업</translation>
-    </message>
-    <message>
-        <source>alert</source>
-        <translation>경보</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Workspace</name>
-    <message>
-        <source>Library</source>
-        <translation>라이브러리</translation>
-    </message>
-    <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
-        <source>Results</source>
-        <translation>결과</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Lessons</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Plan</source>
-        <translation>구매 계획</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>검토</translation>
-    </message>
-    <message>
-        <source>Studies</source>
-        <translation>스터디</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::NextStepBar</name>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>%1행: %2</translation>
-    </message>
-    <message>
-        <source>Require only %1</source>
-        <translation>최소 정상 수를 %1개로</translation>
-    </message>
-    <message>
-        <source>Add a spare</source>
-        <translation>예비 구성원 추가</translation>
-    </message>
-    <message>
-        <source>%1 needs %2 of its %2 members, so each is a single point of failure.</source>
-        <translation>%1 그룹은 구성원 %2개가 모두 필요하므로 각각이 단일 장애점입니다.</translation>
-    </message>
-    <message>
-        <source>Add both</source>
-        <translation>둘 다 추가</translation>
-    </message>
-    <message>
-        <source>Next: add users to send requests.</source>
-        <translation>다음: 요청할 사용자가 필요합니다.</translation>
-    </message>
-    <message>
-        <source>Add users</source>
-        <translation>사용자 추가</translation>
-    </message>
-    <message>
-        <source>Next: add a server to handle requests.</source>
-        <translation>다음: 요청을 처리할 서버가 필요합니다.</translation>
-    </message>
-    <message>
-        <source>Add a server</source>
-        <translation>서버 추가</translation>
-    </message>
-    <message>
-        <source>Next: put redundant servers in a group.</source>
-        <translation>다음: 서로 대신할 서버를 정하세요.</translation>
-    </message>
-    <message>
-        <source>Group the servers</source>
-        <translation>서버를 그룹으로 묶기</translation>
-    </message>
-    <message>
-        <source>Next: define the request path.</source>
-        <translation>다음: 요청이 지나는 경로를 정하세요.</translation>
-    </message>
-    <message>
-        <source>Add a service</source>
-        <translation>서비스 추가</translation>
-    </message>
-    <message>
-        <source>Next: no component has failure modes yet.</source>
-        <translation>다음: 아직 고장 모드가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Add default failures</source>
-        <translation>기본 고장 모드 추가</translation>
-    </message>
-    <message>
-        <source>Next: the racks have no failure modes yet.</source>
-        <translation>다음: 랙에 아직 고장 모드가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Add power failures</source>
-        <translation>전원 고장 추가</translation>
-    </message>
-    <message>
-        <source>Next: set an availability target (SLO).</source>
-        <translation>다음: 가용성 목표를 정하세요.</translation>
-    </message>
-    <message>
-        <source>Set to 99.9 %</source>
-        <translation>목표 99.9% 설정</translation>
-    </message>
-    <message>
-        <source>(%1 more)</source>
-        <translation>(외 %1건)</translation>
-    </message>
-    <message>
-        <source>The imported file has no failure rates, so defaults are used.</source>
-        <translation>설정 파일에는 고장률이 없어 nines의 기본값을 썼습니다.</translation>
-    </message>
-    <message>
-        <source>Review rates</source>
-        <translation>살펴보기</translation>
-    </message>
-    <message>
-        <source>Next step</source>
-        <translation>다음 단계</translation>
-    </message>
-    <message>
-        <source>Not now</source>
-        <translation>나중에</translation>
-    </message>
-    <message>
-        <source>Next: add a client and a server.</source>
-        <translation>다음: 클라이언트와 서버를 추가하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Palette</name>
-    <message>
-        <source>Ready-made group with typical failure, detection and failover times</source>
-        <translation>일반적인 고장, 감지, 장애 조치 시간이 들어 있는 그룹</translation>
-    </message>
-    <message>
-        <source>Holds racks and components, and has an outage every 4 years on average. Drop it on a rack to move only that rack into it.</source>
-        <translation>랙과 구성 요소를 담으며 평균 4년마다 중단됩니다. 랙 위에 놓으면 그 랙만 옮깁니다.</translation>
-    </message>
-    <message>
-        <source>Data centre</source>
-        <translation>데이터 센터</translation>
-    </message>
-    <message>
-        <source>Components: drag one onto the canvas, or press Enter</source>
-        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
-    </message>
-    <message>
-        <source>Templates</source>
-        <translation>템플릿</translation>
-    </message>
-    <message>
-        <source>Balancer pair</source>
-        <translation>로드 밸런서 쌍</translation>
-    </message>
-    <message>
-        <source>Web servers</source>
-        <translation>웹 서버</translation>
-    </message>
-    <message>
-        <source>Database pair</source>
-        <translation>데이터베이스 쌍</translation>
-    </message>
-    <message>
-        <source>Components</source>
-        <translation>구성 요소</translation>
-    </message>
-    <message>
-        <source>Users</source>
-        <translation>사용자</translation>
-    </message>
-    <message>
-        <source>Server</source>
-        <translation>서버</translation>
-    </message>
-    <message>
-        <source>Switch</source>
-        <translation>스위치</translation>
-    </message>
-    <message>
-        <source>More…</source>
-        <translation>더 보기…</translation>
-    </message>
-    <message>
-        <source>Failure domains</source>
-        <translation>장애 도메인</translation>
-    </message>
-    <message>
-        <source>Rack</source>
-        <translation>랙</translation>
-    </message>
-    <message>
-        <source>Loses power every 3 years on average. Some members of each group move into it.</source>
-        <translation>전원이 3년에 1회 고장 납니다. 각 그룹의 구성원을 나누어 받습니다.</translation>
-    </message>
-    <message>
-        <source>Internet lines</source>
-        <translation>인터넷 회선</translation>
-    </message>
-    <message>
-        <source>Two lines. The second takes over after about a minute, as with OpenWrt mwan3.</source>
-        <translation>회선 두 개입니다. OpenWrt mwan3처럼 약 1분 뒤에 두 번째 회선이 이어받습니다.</translation>
-    </message>
-    <message>
-        <source>Firewall pair</source>
-        <translation>방화벽 쌍</translation>
-    </message>
-    <message>
-        <source>The standby takes over after about 3 s, by VRRP.</source>
-        <translation>VRRP로 약 3초 뒤에 대기 장비가 이어받습니다.</translation>
-    </message>
-    <message>
-        <source>VM cluster</source>
-        <translation>VM 클러스터</translation>
-    </message>
-    <message>
-        <source>Three hosts. Drop servers on them; they restart elsewhere as with vSphere HA.</source>
-        <translation>호스트 세 대입니다. 서버를 끌어다 놓으면 vSphere HA처럼 다른 호스트에서 재시작합니다.</translation>
-    </message>
-    <message>
-        <source>Shared storage for the data of servers.</source>
-        <translation>서버의 데이터를 두는 공유 스토리지입니다.</translation>
-    </message>
-    <message>
-        <source>Nightly backup</source>
-        <translation>야간 백업</translation>
-    </message>
-    <message>
-        <source>Storage of its own, a backup each day, and a restore that takes 4 h.</source>
-        <translation>전용 스토리지에 매일 백업하며, 복원에 4시간이 걸립니다.</translation>
-    </message>
-    <message>
-        <source>Mains power, and a battery that lasts 17 min.</source>
-        <translation>상용 전원과 17분을 버티는 배터리입니다.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PlanForm</name>
-</context>
-<context>
-    <name>nines::gui::PlanPage</name>
-    <message>
-        <source>Web pages (*.html)</source>
-        <translation>웹 페이지 (*.html)</translation>
-    </message>
-    <message>
-        <source>There is no result yet.</source>
-        <translation>아직 결과가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>결과</translation>
-    </message>
-    <message>
-        <source>Out of date: the design, options or objectives have changed.</source>
-        <translation>계산한 뒤에 설계나 조건이 바뀌었습니다.</translation>
-    </message>
-    <message>
-        <source>Inputs</source>
-        <translation>입력</translation>
-    </message>
-    <message>
-        <source>Enter prices, options and objectives under Inputs, then press Find the cheapest.</source>
-        <translation>‘입력’에서 가격, 선택지, 목표를 정한 다음 ‘최저 비용 구성 찾기’를 클릭하세요.</translation>
-    </message>
-    <message>
-        <source>Save as a study…</source>
-        <translation>스터디로 저장…</translation>
-    </message>
-    <message>
-        <source>Report…</source>
-        <translation>보고서…</translation>
-    </message>
-    <message>
-        <source>Open a study</source>
-        <translation>스터디 열기</translation>
-    </message>
-    <message>
-        <source>Studies (*.yaml *.yml)</source>
-        <translation>스터디 (*.yaml *.yml)</translation>
-    </message>
-    <message>
-        <source>Save as a study</source>
-        <translation>스터디로 저장</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>보고서 저장</translation>
-    </message>
-    <message>
-        <source>running…</source>
-        <translation>실행 중…</translation>
-    </message>
-    <message>
-        <source>Step 1 of 3, finding the cheapest design: %1</source>
-        <translation>1/3단계, 최저 비용 구성 찾는 중: %1</translation>
-    </message>
-    <message>
-        <source>Step 2 of 3, simulating year by year: %1</source>
-        <translation>2/3단계, 연도별 결과 계산 중: %1</translation>
-    </message>
-    <message>
-        <source>Step 3 of 3, sensitivity analysis: %1</source>
-        <translation>3/3단계, 민감도 분석 중: %1</translation>
-    </message>
-    <message>
-        <source>Open a study…</source>
-        <translation>스터디 열기…</translation>
-    </message>
-    <message>
-        <source>Back to the form</source>
-        <translation>입력 양식으로 돌아가기</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>정지</translation>
-    </message>
-    <message>
-        <source>Find the cheapest</source>
-        <translation>최저 비용 구성 찾기</translation>
-    </message>
-    <message>
-        <source>Saved %1.</source>
-        <translation>저장했습니다: %1</translation>
-    </message>
-    <message>
-        <source>Save the design first: the study refers to its file.</source>
-        <translation>스터디에는 설계 파일이 필요합니다. 설계를 먼저 저장하세요.</translation>
-    </message>
-    <message>
-        <source>That would overwrite the design file. Choose another name.</source>
-        <translation>설계 파일과 같은 이름입니다. 다른 이름을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>%1 is a configuration, not a study.</source>
-        <translation>%1: 스터디가 아니라 설정 파일입니다.</translation>
-    </message>
-    <message>
-        <source>Searching. Designs so far: %1</source>
-        <translation>탐색 중입니다. 지금까지 살펴본 설계: %1</translation>
-    </message>
-    <message>
-        <source>Short form</source>
-        <translation>간단 입력</translation>
-    </message>
-    <message>
-        <source>Order list…</source>
-        <translation>주문 목록…</translation>
-    </message>
-    <message>
-        <source>Save the order list</source>
-        <translation>주문 목록 저장</translation>
-    </message>
-    <message>
-        <source>Tables (*.csv)</source>
-        <translation>표 (*.csv)</translation>
-    </message>
-    <message>
-        <source>%1 (misses an objective)</source>
-        <translation>%1 (목표 미달)</translation>
-    </message>
-    <message>
-        <source>The inputs have changed since the plan was made. Press Find the cheapest again.</source>
-        <translation>계획을 만든 뒤에 입력이 바뀌었습니다. ‘최저 비용 구성 찾기’를 다시 누르세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PlaybackPanel</name>
-    <message>
-        <source>This incident cannot be played.</source>
-        <translation>이 장애는 재생할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>real time</source>
-        <translation>실시간</translation>
-    </message>
-    <message>
-        <source>End playback</source>
-        <translation>재생 끝내기</translation>
-    </message>
-    <message>
-        <source>Start playback</source>
-        <translation>재생 시작</translation>
-    </message>
-    <message>
-        <source>Find an outage</source>
-        <translation>장애 찾기</translation>
-    </message>
-    <message>
-        <source>Jump to the next run in which a service goes down</source>
-        <translation>서비스가 중단되는 다음 실행</translation>
-    </message>
-    <message>
-        <source>run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
-        <source>Run number</source>
-        <translation>실행 번호</translation>
-    </message>
-    <message>
-        <source>skip idle time</source>
-        <translation>이벤트 없는 구간 건너뛰기</translation>
-    </message>
-    <message>
-        <source>Play or pause</source>
-        <translation>재생 또는 일시 정지</translation>
-    </message>
-    <message>
-        <source>Previous event (,)</source>
-        <translation>이전 이벤트로 (,)</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>이전 이벤트로</translation>
-    </message>
-    <message>
-        <source>Next event (.)</source>
-        <translation>다음 이벤트로 (.)</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>다음 이벤트로</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>속도</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>타임라인</translation>
-    </message>
-    <message>
-        <source>Event log</source>
-        <translation>이벤트 기록</translation>
-    </message>
-    <message>
-        <source>%1 per second</source>
-        <translation>1초에 %1</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Cannot inject a fault into %1.</source>
-        <translation>%1: 고장 낼 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Cannot repair %1: it has not failed, or is waiting for a repair crew.</source>
-        <translation>%1: 수리 인력을 기다리는 중이거나 고장 나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>There is no link to cut.</source>
-        <translation>끊을 링크가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Cut until manually repaired</source>
-        <translation>끊기 (직접 수리할 때까지)</translation>
-    </message>
-    <message>
-        <source>Fail until manually repaired</source>
-        <translation>고장 내기 (직접 수리할 때까지)</translation>
-    </message>
-    <message>
-        <source>Fail: %1</source>
-        <translation>고장: %1</translation>
-    </message>
-    <message>
-        <source>Repair now</source>
-        <translation>지금 수리</translation>
-    </message>
-    <message>
-        <source>Isolate: cut all external links</source>
-        <translation>고립: 밖으로 나가는 모든 링크 끊기</translation>
-    </message>
-    <message>
-        <source>Partition from %1</source>
-        <translation>%1와(과) 네트워크 분할</translation>
-    </message>
-    <message>
-        <source>Looking for an outage…</source>
-        <translation>장애를 찾는 중…</translation>
-    </message>
-    <message>
-        <source>No outage found in 100,000 simulated years.</source>
-        <translation>10만 년 동안 장애가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Run %1: a service goes down after %2.</source>
-        <translation>실행 %1: %2 뒤에 서비스가 중단됩니다.</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>정상</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>중단</translation>
-    </message>
-    <message>
-        <source>, serving %1 of %2 requests/s</source>
-        <translation>, 초당 요청 %2건 중 %1건 처리</translation>
-    </message>
-    <message>
-        <source>lost writes: &lt;b&gt;%1&lt;/b&gt;</source>
-        <translation>유실된 쓰기: &lt;b&gt;%1&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>%1 queued in %2</source>
-        <translation>%2에서 %1건 대기</translation>
-    </message>
-    <message>
-        <source>Play or pause (F10)</source>
-        <translation>재생 또는 일시 정지 (F10)</translation>
-    </message>
-    <message>
-        <source>Play back one run. Click a component to fail, repair or disconnect it.</source>
-        <translation>실행 1회를 지켜봅니다. 구성 요소를 클릭하면 고장 내거나 수리하거나 연결을 끊을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Cut the link to %1</source>
-        <translation>%1 쪽 링크 끊기</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::Problems</name>
-    <message>
-        <source>Set %1 to %2</source>
-        <translation>%1: %2 적용</translation>
-    </message>
-    <message>
-        <source>Fill in %1</source>
-        <translation>%1 채우기</translation>
-    </message>
-    <message>
-        <source>Correct it</source>
-        <translation>고치기</translation>
-    </message>
-    <message>
-        <source>Show the field</source>
-        <translation>입력란 보기</translation>
-    </message>
-    <message>
-        <source>Show in YAML</source>
-        <translation>YAML에서 보기</translation>
-    </message>
-    <message>
-        <source>Use %1</source>
-        <translation>%1 입력</translation>
-    </message>
-    <message>
-        <source>Add missing links</source>
-        <translation>나머지도 연결</translation>
-    </message>
-    <message>
-        <source>Remove failover</source>
-        <translation>장애 조치 제거</translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>%1 제거</translation>
-    </message>
-    <message>
-        <source>Where does it belong?</source>
-        <translation>어디에 둘까요?</translation>
-    </message>
-    <message>
-        <source>Spread over the hosts</source>
-        <translation>호스트에 분산</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PropertySheet</name>
-    <message>
-        <source>Remove</source>
-        <translation>제거</translation>
-    </message>
-    <message>
-        <source>Key</source>
-        <translation>키</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Properties</source>
-        <translation>속성</translation>
-    </message>
-    <message>
-        <source>Help for the selected key</source>
-        <translation>키 설명</translation>
-    </message>
-    <message>
-        <source>required</source>
-        <translation>필수</translation>
-    </message>
-    <message>
-        <source>+ add %1</source>
-        <translation>+ %1 추가</translation>
-    </message>
-    <message>
-        <source>Topology</source>
-        <translation>토폴로지</translation>
-    </message>
-    <message>
-        <source>rename</source>
-        <translation>이름 바꾸기</translation>
-    </message>
-    <message numerus="yes">
-        <source>one of %n defined by %1</source>
-        <translation>
-            <numerusform>파일에는 %1, 같은 구성 요소 %n개</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>%1 제거</translation>
-    </message>
-    <message>
-        <source>Set %1</source>
-        <translation>%1 설정</translation>
-    </message>
-    <message>
-        <source>Add %1</source>
-        <translation>%1 추가</translation>
-    </message>
-    <message>
-        <source>Name:</source>
-        <translation>이름:</translation>
-    </message>
-    <message>
-        <source>Select a row to see its description.</source>
-        <translation>행을 선택하면 설명이 나옵니다.</translation>
-    </message>
-    <message>
-        <source>Default: %1 (%2)</source>
-        <translation>기본값: %1 (%2)</translation>
-    </message>
-    <message>
-        <source>%1 already exists.</source>
-        <translation>%1 항목이 이미 있습니다.</translation>
-    </message>
-    <message>
-        <source>mixed values</source>
-        <translation>여러 값</translation>
-    </message>
-    <message>
-        <source>changes apply to all selected items</source>
-        <translation>여기에 입력하면 선택한 모두에 적용됩니다</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ResultDrawing</name>
-    <message>
-        <source>Edit in Design</source>
-        <translation>설계에서 편집</translation>
-    </message>
-    <message>
-        <source>Remedies</source>
-        <translation>개선 방법</translation>
-    </message>
-    <message>
-        <source>Run the simulation to see the causes of downtime.</source>
-        <translation>실행하면 중단 원인이 나옵니다.</translation>
-    </message>
-    <message>
-        <source>Run the simulation to see the load.</source>
-        <translation>실행하면 부하가 나옵니다.</translation>
-    </message>
-    <message>
-        <source>Results shown on the diagram</source>
-        <translation>구성도에 표시한 결과</translation>
-    </message>
-    <message>
-        <source>Utilisation of each component</source>
-        <translation>구성 요소의 처리 용량 대비 사용률</translation>
-    </message>
-    <message>
-        <source>Share of downtime involving each component</source>
-        <translation>구성 요소가 관여한 중단 시간의 비중</translation>
-    </message>
-    <message>
-        <source>under %1</source>
-        <translation>%1 미만</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ResultsPage</name>
-    <message>
-        <source>Service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>All metrics</source>
-        <translation>모든 수치</translation>
-    </message>
-    <message>
-        <source>Exact</source>
-        <translation>정확한 값</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Out of date: the topology has changed. Run again.</source>
-        <translation>그 뒤에 토폴로지가 바뀌었습니다. 다시 시작하세요.</translation>
-    </message>
-    <message>
-        <source>Out of date: the settings have changed. Run again.</source>
-        <translation>그 뒤에 설정이 바뀌었습니다. 다시 시작하세요.</translation>
-    </message>
-    <message>
-        <source>No results yet.</source>
-        <translation>아직 결과가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Folder for charts and data</source>
-        <translation>차트와 데이터를 저장할 폴더</translation>
-    </message>
-    <message>
-        <source>Save charts</source>
-        <translation>차트 저장</translation>
-    </message>
-    <message>
-        <source>Summary</source>
-        <translation>요약</translation>
-    </message>
-    <message>
-        <source>Downtime by component</source>
-        <translation>구성 요소별 중단</translation>
-    </message>
-    <message>
-        <source>Single points of failure</source>
-        <translation>단일 장애점</translation>
-    </message>
-    <message>
-        <source>Load</source>
-        <translation>부하</translation>
-    </message>
-    <message>
-        <source>Diagram</source>
-        <translation>구성도만</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>차트</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>설정</translation>
-    </message>
-    <message>
-        <source>How many nines will it have?</source>
-        <translation>가용성은 몇 나인일까요?</translation>
-    </message>
-    <message>
-        <source>Press Run. nines simulates thousands of years of operation and reports the downtime and its causes.</source>
-        <translation>&apos;실행&apos;을 클릭하세요. 설계를 수천 년 동안 시뮬레이션해 중단 시간과 원인을 보여 줍니다.</translation>
-    </message>
-    <message>
-        <source>Save the report</source>
-        <translation>보고서 저장</translation>
-    </message>
-    <message>
-        <source>Report…</source>
-        <translation>보고서…</translation>
-    </message>
-    <message>
-        <source>Writing the report…</source>
-        <translation>보고서 작성 중…</translation>
-    </message>
-    <message>
-        <source>Saved %1.</source>
-        <translation>저장했습니다: %1</translation>
-    </message>
-    <message>
-        <source>Charts saved: %1.</source>
-        <translation>차트 %1개를 저장했습니다.</translation>
-    </message>
-    <message>
-        <source>Replace these files?</source>
-        <translation>다음 파일을 덮어쓸까요?</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ReviewPage</name>
-    <message>
-        <source>Review</source>
-        <translation>검토</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>진행률</translation>
-    </message>
-    <message>
-        <source>Copy as Markdown</source>
-        <translation>Markdown으로 복사</translation>
-    </message>
-    <message>
-        <source>The design has been edited. This page is about the files and ignores those edits.</source>
-        <translation>설계가 편집되었습니다. 이 페이지는 가져온 파일에 대한 것이며 편집 내용은 반영하지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The whole change</source>
-        <translation>변경 내용 전체</translation>
-    </message>
-    <message>
-        <source>Copied.</source>
-        <translation>복사했습니다.</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>정지</translation>
-    </message>
-    <message>
-        <source>Start the review</source>
-        <translation>검토 시작</translation>
-    </message>
-    <message>
-        <source>Reading the files…</source>
-        <translation>파일을 읽는 중…</translation>
-    </message>
-    <message>
-        <source>Simulating each change…</source>
-        <translation>변경마다 시뮬레이션하는 중…</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-</context>
-<context>
     <name>nines::gui::SlideView</name>
     <message>
         <source>No results yet.</source>
@@ -3980,77 +4316,6 @@
     <message>
         <source>Page %1 of %2. Arrow keys: change page. Ctrl+P: print. Esc: exit.</source>
         <translation>%1/%2쪽. 화살표 키: 넘기기, Ctrl+P: 인쇄, Esc: 돌아가기</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::RunControls</name>
-    <message>
-        <source>A run must last at least one SLO window (%1). Enter a longer duration.</source>
-        <translation>실행 기간은 SLO 구간(%1) 이상이어야 합니다. 더 긴 기간을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>S&amp;top</source>
-        <translation>정지(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>진행</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>자동</translation>
-    </message>
-    <message>
-        <source>fail&amp;ures only</source>
-        <translation>고장만 시뮬레이션(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Ignore maintenance, human error, traffic surges and growth</source>
-        <translation>계획된 작업, 실수, 부하 급증과 증가 없이 고장만 시뮬레이션합니다</translation>
-    </message>
-    <message>
-        <source>&amp;Runs</source>
-        <translation>실행 횟수(&amp;R)</translation>
-    </message>
-    <message>
-        <source>duration</source>
-        <translation>기간</translation>
-    </message>
-    <message>
-        <source>see&amp;d</source>
-        <translation>시드(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Start</source>
-        <translation>시작(&amp;S)</translation>
-    </message>
-    <message>
-        <source>"%1" is not a valid run duration. Enter e.g. 1y, 90d or 12h.</source>
-        <translation>&quot;%1&quot; 값은 기간이 아닙니다. 1y, 90d, 12h처럼 쓰세요</translation>
-    </message>
-    <message>
-        <source>Resu&amp;me</source>
-        <translation>계속(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Pause</source>
-        <translation>일시 정지(&amp;P)</translation>
-    </message>
-    <message>
-        <source>compiling…</source>
-        <translation>컴파일 중…</translation>
-    </message>
-    <message>
-        <source>paused at %1 runs</source>
-        <translation>%1회에서 일시 정지</translation>
-    </message>
-    <message>
-        <source>provisional: %1 runs</source>
-        <translation>잠정 결과: 실행 %1회</translation>
-    </message>
-    <message>
-        <source>provisional: %1 runs, %2 left</source>
-        <translation>잠정 결과: 실행 %1회, %2 남음</translation>
     </message>
 </context>
 <context>
@@ -4141,377 +4406,30 @@
     </message>
 </context>
 <context>
-    <name>nines::gui::StructurePanel</name>
+    <name>nines::gui::StatusBar</name>
     <message>
-        <source>Find single points of failure</source>
-        <translation>단일 장애점 찾기</translation>
+        <source>Outline</source>
+        <translation>개요</translation>
     </message>
     <message>
-        <source>Clear</source>
-        <translation>지우기</translation>
+        <source>Playback</source>
+        <translation>재생</translation>
     </message>
     <message>
-        <source>SPOFs</source>
-        <translation>단일 장애점</translation>
+        <source>Problems (%1)</source>
+        <translation>문제 (%1)</translation>
     </message>
     <message>
-        <source>Cut sets</source>
-        <translation>절단 집합</translation>
+        <source>No problems</source>
+        <translation>문제 없음</translation>
     </message>
     <message>
-        <source>Importance</source>
-        <translation>중요도</translation>
+        <source>%1 components, %2 collapsed</source>
+        <translation>구성 요소 %1개, 그중 %2개는 겹쳐 표시</translation>
     </message>
     <message>
-        <source>Canvas overlay</source>
-        <translation>캔버스에 표시할 내용</translation>
-    </message>
-    <message>
-        <source>Service</source>
-        <translation>서비스</translation>
-    </message>
-    <message>
-        <source>Single points of failure and cut sets</source>
-        <translation>단일 장애점과 절단 집합</translation>
-    </message>
-    <message>
-        <source>analysing…</source>
-        <translation>찾는 중…</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Finds the components that take the service down when they fail, alone or in combination.</source>
-        <translation>혼자 또는 함께 고장 나면 서비스가 중단되는 구성 요소를 찾습니다.</translation>
-    </message>
-    <message>
-        <source>component</source>
-        <translation>구성 요소</translation>
-    </message>
-    <message>
-        <source>share of downtime</source>
-        <translation>중단 시간에서 차지하는 비율</translation>
-    </message>
-    <message>
-        <source>nines gained if redundant</source>
-        <translation>이중화하면 늘어나는 나인</translation>
-    </message>
-    <message>
-        <source>single point of failure</source>
-        <translation>단일 장애점</translation>
-    </message>
-    <message>
-        <source>unavailability</source>
-        <translation>비가용성</translation>
-    </message>
-    <message>
-        <source>reason</source>
-        <translation>이유</translation>
-    </message>
-    <message>
-        <source>if it fails, %1</source>
-        <translation>고장 나면: %1</translation>
-    </message>
-    <message>
-        <source>cut set</source>
-        <translation>절단 집합</translation>
-    </message>
-    <message>
-        <source>probability</source>
-        <translation>확률</translation>
-    </message>
-    <message>
-        <source>size</source>
-        <translation>개수</translation>
-    </message>
-    <message>
-        <source>%1 nines if failover were instant.</source>
-        <translation>장애 조치에 시간이 들지 않는다면 %1 나인입니다.</translation>
-    </message>
-    <message>
-        <source>Too many cut sets to list; complete up to size %1.</source>
-        <translation>절단 집합이 너무 많아 크기 %1까지만 빠짐없이 표시합니다.</translation>
-    </message>
-    <message>
-        <source>Not analysed: %1.</source>
-        <translation>분석에서 제외: %1.</translation>
-    </message>
-    <message>
-        <source>Cannot compute importance: %1.</source>
-        <translation>중요도를 계산할 수 없음: %1.</translation>
-    </message>
-    <message>
-        <source>SPOF</source>
-        <translation>SPOF</translation>
-    </message>
-    <message>
-        <source>Full report…</source>
-        <translation>전체 보고서…</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>닫기</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::YamlEditor</name>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>%1행: %2</translation>
-    </message>
-    <message>
-        <source>YAML source of the topology</source>
-        <translation>토폴로지의 YAML 텍스트</translation>
-    </message>
-    <message>
-        <source>Find in the text</source>
-        <translation>텍스트에서 찾기</translation>
-    </message>
-</context>
-<context>
-    <name>ProblemText</name>
-    <message>
-        <source>Write quorum</source>
-        <translation>쓰기 쿼럼</translation>
-    </message>
-    <message>
-        <source>Read quorum</source>
-        <translation>읽기 쿼럼</translation>
-    </message>
-    <message>
-        <source>For example, set '%1' to %2.</source>
-        <translation>예를 들어 '%1' 값을 다음으로 설정하세요: %2</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>쓰기</translation>
-    </message>
-    <message>
-        <source>Reads</source>
-        <translation>읽기</translation>
-    </message>
-    <message>
-        <source>Missed beats</source>
-        <translation>누락 횟수</translation>
-    </message>
-    <message>
-        <source>Min healthy</source>
-        <translation>최소 정상 수</translation>
-    </message>
-    <message>
-        <source>Lag</source>
-        <translation>복제 지연</translation>
-    </message>
-    <message>
-        <source>Interval</source>
-        <translation>간격</translation>
-    </message>
-    <message>
-        <source>Failed checks</source>
-        <translation>실패 횟수</translation>
-    </message>
-    <message>
-        <source>Failover</source>
-        <translation>장애 조치</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>오류 횟수</translation>
-    </message>
-    <message>
-        <source>Detection time</source>
-        <translation>감지 시간</translation>
-    </message>
-    <message>
-        <source>Detection</source>
-        <translation>고장 감지</translation>
-    </message>
-    <message>
-        <source>Wait limit</source>
-        <translation>대기 한도</translation>
-    </message>
-    <message>
-        <source>Capacity</source>
-        <translation>처리 용량</translation>
-    </message>
-    <message>
-        <source>Advert interval</source>
-        <translation>광고 간격</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ValueDialog</name>
-    <message>
-        <source>This is not a valid value. Example: %1</source>
-        <translation>올바른 값이 아닙니다. 예: %1</translation>
-    </message>
-    <message>
-        <source>This value cannot be set here. Set it on the Design page.</source>
-        <translation>이 값은 여기서 설정할 수 없습니다. 설계 화면에서 설정하세요.</translation>
-    </message>
-    <message>
-        <source>Apply and run</source>
-        <translation>적용하고 실행</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::ResultNotice</name>
-    <message>
-        <source>Undo</source>
-        <translation>실행 취소</translation>
-    </message>
-    <message>
-        <source>Run again</source>
-        <translation>다시 실행</translation>
-    </message>
-    <message>
-        <source>%1: from %2 to %3.</source>
-        <translation>%1: %2 → %3.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::LibraryPage</name>
-    <message>
-        <source>Search all topics</source>
-        <translation>모든 주제에서 검색</translation>
-    </message>
-    <message>
-        <source>Show all topologies</source>
-        <translation>모든 토폴로지 보기</translation>
-    </message>
-    <message>
-        <source>Matches in other topics: %1</source>
-        <translation>다른 주제에 검색 결과가 %1개 있습니다.</translation>
-    </message>
-    <message>
-        <source>Try fewer words, a product such as Kafka, or a technique such as failover.</source>
-        <translation>검색어를 줄이거나, Kafka 같은 제품 이름 또는 장애 조치 같은 기법으로 검색해 보세요.</translation>
-    </message>
-    <message>
-        <source>Nothing found for “%1”</source>
-        <translation>“%1” 검색 결과가 없습니다</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>All topics</source>
-        <translation>모든 주제</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>열기</translation>
-    </message>
-    <message>
-        <source>What it teaches</source>
-        <translation>학습 내용</translation>
-    </message>
-    <message>
-        <source>Topic</source>
-        <translation>주제</translation>
-    </message>
-    <message>
-        <source>Search, e.g. PostgreSQL, quorum, backup</source>
-        <translation>검색 (예: PostgreSQL, 쿼럼, 백업)</translation>
-    </message>
-    <message>
-        <source>Search the library</source>
-        <translation>라이브러리 검색</translation>
-    </message>
-    <message>
-        <source>Topology library</source>
-        <translation>토폴로지 라이브러리</translation>
-    </message>
-</context>
-<context>
-    <name>TypedValues</name>
-    <message>
-        <source>Enter a number of writes, such as 0, or a time, such as 5min.</source>
-        <translation>0처럼 쓰기 건수를 입력하거나 5분처럼 시간을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.</source>
-        <translation>‘%1’ 값은 시간이 아닙니다. 30초, 15분처럼 단위와 함께 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
-        <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>In “%1”, the dot may separate thousands or decimals. Leave it out, or type another number of decimals.</source>
-        <translation>“%1”의 점은 천 단위 구분 기호일 수도, 소수점일 수도 있습니다. 점을 빼거나 소수 자릿수를 바꿔 입력하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::DiagramView</name>
-    <message>
-        <source>Find a component, group or domain</source>
-        <translation>구성 요소, 그룹, 도메인 찾기</translation>
-    </message>
-</context>
-<context>
-    <name>Sweep</name>
-    <message>
-        <source>Vary this…</source>
-        <translation>이 값 바꿔 보기…</translation>
-    </message>
-    <message>
-        <source>Vary %1</source>
-        <translation>%1 바꿔 보기</translation>
-    </message>
-    <message>
-        <source>Logarithmic steps</source>
-        <translation>로그 간격</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
-        <source>Smallest factor</source>
-        <translation>최소 배수</translation>
-    </message>
-    <message>
-        <source>Largest factor</source>
-        <translation>최대 배수</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>시작 값</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>끝 값</translation>
-    </message>
-    <message>
-        <source>Number of values</source>
-        <translation>값의 개수</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::StudyTableModel</name>
-    <message>
-        <source>invalid</source>
-        <translation>유효하지 않음</translation>
-    </message>
-    <message>
-        <source>%1 so far</source>
-        <translation>현재까지 %1</translation>
-    </message>
-    <message>
-        <source>Confidence interval</source>
-        <translation>신뢰 구간</translation>
+        <source>%1; 95 % confidence intervals</source>
+        <translation>%1, 범위는 95% 신뢰 구간</translation>
     </message>
 </context>
 <context>
@@ -4617,10 +4535,6 @@
         <translation>%1에 저장했습니다.</translation>
     </message>
     <message>
-        <source>Click an example to run it, or open a study or a store. Or right-click a number of the design, and choose “Vary this…”.</source>
-        <translation>예제를 클릭하면 실행합니다. 스터디나 저장소를 여세요. 또는 설계의 숫자를 오른쪽 클릭하고 “이 값 바꿔 보기…”를 선택하세요.</translation>
-    </message>
-    <message>
         <source>Back to the results</source>
         <translation>결과로 돌아가기</translation>
     </message>
@@ -4644,198 +4558,112 @@
         <source>These figures are from nines %1, and may be outdated.</source>
         <translation>nines %1에서 계산한 값이므로 지금과 다를 수 있습니다.</translation>
     </message>
-</context>
-<context>
-    <name>nines::gui::ExerciseDialog</name>
     <message>
-        <source>Set an exercise</source>
-        <translation>과제 만들기</translation>
+        <source>New study varies one input of the open design, and draws the curve. Or click an example to run it.</source>
+        <translation>새 스터디는 열린 설계의 입력 하나를 바꿔 가며 곡선을 그립니다. 예제를 클릭해 실행해도 됩니다.</translation>
     </message>
     <message>
-        <source>Students start from the open design. They can double, move and remove its parts, but not change how they fail.</source>
-        <translation>학생은 지금 열린 설계에서 시작합니다. 구성 요소를 이중화하거나 옮기거나 제거할 수 있지만 고장 모드는 바꿀 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Title</source>
-        <translation>제목</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Availability, at least</source>
-        <translation>최소 가용성</translation>
-    </message>
-    <message>
-        <source>Budget</source>
-        <translation>예산</translation>
-    </message>
-    <message>
-        <source>Components, at most</source>
-        <translation>최대 구성 요소 수</translation>
-    </message>
-    <message>
-        <source>e.g. 99.9 %</source>
-        <translation>예: 99.9%</translation>
-    </message>
-    <message>
-        <source>No single point of failure</source>
-        <translation>단일 장애점 없음</translation>
-    </message>
-    <message>
-        <source>First give the parts a price</source>
-        <translation>먼저 구성 요소에 가격을 입력하세요</translation>
-    </message>
-    <message>
-        <source>Save…</source>
-        <translation>저장…</translation>
-    </message>
-    <message>
-        <source>Enter a title.</source>
-        <translation>제목을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Set a goal: an availability, or no single point of failure.</source>
-        <translation>가용성이나 단일 장애점 없음 중 하나를 목표로 정하세요.</translation>
-    </message>
-    <message>
-        <source>Enter the budget as an amount in %1.</source>
-        <translation>예산을 %1 금액으로 입력하세요.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a number of components.</source>
-        <translation>“%1”은(는) 구성 요소 수가 아닙니다.</translation>
-    </message>
-    <message>
-        <source>The design already meets these goals, so there is nothing to solve.</source>
-        <translation>설계가 이미 목표를 충족하므로 풀 것이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Lessons (*.yaml)</source>
-        <translation>실습 (*.yaml)</translation>
+        <source>New study…</source>
+        <translation>새 스터디…</translation>
     </message>
 </context>
 <context>
-    <name>nines::gui::GradingDialog</name>
+    <name>nines::gui::StudyTableModel</name>
     <message>
-        <source>Grades: %1</source>
-        <translation>성적: %1</translation>
+        <source>invalid</source>
+        <translation>유효하지 않음</translation>
     </message>
     <message>
-        <source>Grades</source>
-        <translation>성적</translation>
+        <source>%1 so far</source>
+        <translation>현재까지 %1</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>Score</source>
-        <translation>점수</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>파일</translation>
-    </message>
-    <message>
-        <source>Score sheet</source>
-        <translation>성적표</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>내보내기…</translation>
-    </message>
-    <message>
-        <source>This folder has no homework files.</source>
-        <translation>이 폴더에는 과제 파일이 없습니다.</translation>
-    </message>
-    <message>
-        <source>Files graded: %1 of %2</source>
-        <translation>채점한 파일: %2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2개 중 %1개</translation>
-    </message>
-    <message>
-        <source>unreadable</source>
-        <translation>읽을 수 없음</translation>
-    </message>
-    <message>
-        <source>Tables (*.csv)</source>
-        <translation>표 (*.csv)</translation>
-    </message>
-    <message>
-        <source>Saved as %1.</source>
-        <translation>%1 파일로 저장했습니다.</translation>
+        <source>Confidence interval</source>
+        <translation>신뢰 구간</translation>
     </message>
 </context>
 <context>
-    <name>nines::gui::RelationPicker</name>
+    <name>nines::gui::ValueDialog</name>
     <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 외 %2개</translation>
+        <source>This is not a valid value. Example: %1</source>
+        <translation>올바른 값이 아닙니다. 예: %1</translation>
     </message>
     <message>
-        <source>Cable %1 to %2</source>
-        <translation>케이블 연결: %1 – %2</translation>
+        <source>This value cannot be set here. Set it on the Design page.</source>
+        <translation>이 값은 여기서 설정할 수 없습니다. 설계 화면에서 설정하세요.</translation>
     </message>
     <message>
-        <source>Let %1 call %2</source>
-        <translation>%1에서 %2 호출</translation>
+        <source>Apply and run</source>
+        <translation>적용하고 실행</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::VersionCards</name>
+    <message>
+        <source>misses %1</source>
+        <translation>%1 미달</translation>
     </message>
     <message>
-        <source>Send requests through %1 before %2</source>
-        <translation>요청이 %2보다 먼저 %1 경유</translation>
+        <source>History. Enter compares a version with the current one; F2 renames it.</source>
+        <translation>변경 기록. Enter는 현재 버전과 비교하고, F2는 이름을 바꿉니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Workspace</name>
+    <message>
+        <source>Library</source>
+        <translation>라이브러리</translation>
     </message>
     <message>
-        <source>Let %1 need %2</source>
-        <translation>%1의 의존 대상에 %2 추가</translation>
+        <source>Design</source>
+        <translation>설계</translation>
     </message>
     <message>
-        <source>Run %1 on %2</source>
-        <translation>%2에서 %1 실행</translation>
+        <source>Results</source>
+        <translation>결과</translation>
     </message>
     <message>
-        <source>Keep the data of %1 on %2</source>
-        <translation>%1의 데이터를 %2에 저장</translation>
+        <source>Compare</source>
+        <translation>비교</translation>
     </message>
     <message>
-        <source>Back up %1 to %2</source>
-        <translation>%2에 %1 백업</translation>
+        <source>Lessons</source>
+        <translation>실습</translation>
     </message>
     <message>
-        <source>Replicate %1 to %2</source>
-        <translation>%1의 복제본으로 %2 지정</translation>
+        <source>The topology has errors. See the Problems panel.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
-        <source>Put %1 between %2 and %3</source>
-        <translation>%2 – %3 사이에 %1 배치</translation>
+        <source>Plan</source>
+        <translation>구매 계획</translation>
     </message>
     <message>
-        <source>Put %1 beside %2, as a spare</source>
-        <translation>%2의 예비로 %1 배치</translation>
+        <source>Review</source>
+        <translation>검토</translation>
     </message>
     <message>
-        <source>Add %1 to the group %2</source>
-        <translation>%2 그룹에 %1 추가</translation>
+        <source>Studies</source>
+        <translation>스터디</translation>
     </message>
     <message>
-        <source>Put %1 on %2</source>
-        <translation>%2에 %1 배치</translation>
+        <source>A study varies the open design. Draw or open one without errors first.</source>
+        <translation>스터디는 열린 설계를 바꿔 봅니다. 먼저 오류 없는 설계를 그리거나 여세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::YamlEditor</name>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
     </message>
     <message>
-        <source>Choose a relation</source>
-        <translation>관계 선택</translation>
+        <source>YAML source of the topology</source>
+        <translation>토폴로지의 YAML 텍스트</translation>
     </message>
     <message>
-        <source>No such relation can be added here.</source>
-        <translation>여기에는 그런 관계를 추가할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Cannot add this relation: %1.</source>
-        <translation>이 관계를 추가할 수 없습니다: %1.</translation>
+        <source>Find in the text</source>
+        <translation>텍스트에서 찾기</translation>
     </message>
 </context>
 </TS>

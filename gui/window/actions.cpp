@@ -253,7 +253,12 @@ void Actions::add_navigation_actions() {
   add({"tray-problems", QT_TR_NOOP("&Problems"), Keys("Alt+1")}, panel(BottomPanel::problems));
   add({"tray-outline", QT_TR_NOOP("&Outline"), Keys("Alt+2")}, panel(BottomPanel::outline));
   add({"tray-playback", QT_TR_NOOP("Play&back"), Keys("Alt+3")}, panel(BottomPanel::playback));
-  add({"tray-structure", QT_TR_NOOP("&Structure"), Keys("Alt+4")}, panel(BottomPanel::structure));
+  QAction* const live = add({"live", QT_TR_NOOP("Live fi&gures"), Keys("Alt+4")}, [this] {
+    workspace_.panels.wants_strip = !workspace_.panels.wants_strip;
+    workspace_.panels.update_strip();
+  });
+  live->setCheckable(true);
+  live->setChecked(true);
   add({"side-brief", QT_TR_NOOP("Bas&ics"), Keys("Alt+0")}, [this] {
     workspace_.show_side_tab(SideTab::brief);
     design_.short_form.focus_first_field();
@@ -285,8 +290,8 @@ void Actions::add_analysis_actions() {
   });
   add({"spof", QT_TR_NOOP("Find single points of &failure"), Keys("Ctrl+Shift+F"), "spof"}, [this] {
     workspace_.commit_pending_edits();
-    workspace_.show_bottom_panel(BottomPanel::structure);
-    design_.structure.start_analysis();
+    workspace_.results.show_view(ResultsPage::View::spofs);
+    workspace_.show_page(Page::results);
   });
 }
 
@@ -310,11 +315,6 @@ void Actions::add_playback_actions() {
     const bool is_bound = workspace_.is_on_design_page() && playback.is_in_playback_mode();
     actions_.at("step")->setShortcut(Keys(is_bound ? "." : ""));
     actions_.at("back")->setShortcut(Keys(is_bound ? "," : ""));
-  });
-  add({"compare-this", QT_TR_NOOP("Add to the &comparison"), Keys("Ctrl+Shift+K")}, [this] {
-    workspace_.commit_pending_edits();
-    workspace_.compare.add_current_design();
-    workspace_.show_page(Page::compare);
   });
 }
 

@@ -18,7 +18,7 @@ DesignViews::DesignViews(Document& document)
       property_sheet(*new PropertySheet(document)),
       short_form(*new ShortPropertyForm(document)),
       playback(*new PlaybackPanel(document, scene, canvas)),
-      structure(*new StructurePanel(document, scene)),
+
       palette(*new Palette),
       next_step_bar(*new NextStepBar(document, problems, relation_picker)),
       problems_table(document, problems),
@@ -44,6 +44,10 @@ DesignViews::DesignViews(Document& document)
   connect(&short_form, &ShortPropertyForm::clone_requested, &canvas,
           &CanvasView::clone_selected_for_redundancy);
   connect(&playback, &PlaybackPanel::active_changed, &outline, &Outline::update);
+  // F2 and Delete go on working after a click on the bar.
+  connect(next_step_bar.button(), &QPushButton::clicked, this, [this] {
+    if (next_step_bar.button()->hasFocus()) canvas.setFocus();
+  });
 }
 
 void DesignViews::connect_selection() {
@@ -72,11 +76,6 @@ void DesignViews::show_selection(const QStringList& names) {
   property_sheet.set_selection(names);
   short_form.set_selection(names);
   if (names.size() == 1) outline.show_element(names.front());
-}
-
-void DesignViews::end_analyses() {
-  playback.end_playback();
-  structure.clear();
 }
 
 void DesignViews::set_theme(const Theme& theme) {
@@ -140,9 +139,10 @@ void DesignViews::prompt_rename(const QString& name) {
   rename(name, ask_name(tr("Rename %1").arg(bare_name), bare_name));
 }
 
-void DesignViews::rename(const QString& name, const QString& new_name) {
+void DesignViews::rename(const QString& name, QString new_name) {
   const QString bare_name = QString(name).remove("domain:");
   if (new_name.isEmpty() || new_name == bare_name) return;
+  new_name.replace(' ', '-');
   const Message error =
       validation_error_for_new_name(document_.load_result().root, new_name.toStdString());
   if (!error.empty()) {

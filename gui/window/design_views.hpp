@@ -8,7 +8,6 @@
 #include "gui/forms/property_sheet.hpp"
 #include "gui/forms/short_property_form.hpp"
 #include "gui/playback/playback_panel.hpp"
-#include "gui/results/structure_panel.hpp"
 #include "gui/window/tables.hpp"
 
 namespace nines::gui {
@@ -23,8 +22,6 @@ class DesignViews final : public QObject {
 
   void go_to_problem(std::size_t problem_index);
   void prompt_rename(const QString& name);
-  /// Ends playback and clears the structural analysis, before another document replaces this one.
-  void end_analyses();
   void set_theme(const Theme& theme);
   void retranslate();
 
@@ -40,7 +37,6 @@ class DesignViews final : public QObject {
   PropertySheet& property_sheet;
   ShortPropertyForm& short_form;
   PlaybackPanel& playback;
-  StructurePanel& structure;
   Palette& palette;
   NextStepBar& next_step_bar;
   ProblemsTable problems_table;
@@ -55,7 +51,7 @@ class DesignViews final : public QObject {
   void show_selection(const QStringList& names);
   void go_to_field(const KeyPath& path);
   void go_to_failure_rates();
-  void rename(const QString& name, const QString& new_name);
+  void rename(const QString& name, QString new_name);
 
   Document& document_;
 };

@@ -14,6 +14,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "topologies/importing/import.hpp"
+#include "topologies/loading/open_ranges.hpp"
 
 namespace nines::gui {
 
@@ -31,11 +32,9 @@ FileController::FileController(QWidget& window, Document& document, Workspace& w
   connect(&workspace.start, &StartPage::open_topology_requested, this,
           &FileController::open_library_topology);
   connect(&workspace.start, &StartPage::purchase_requested, this, [this](const QString& name) {
-    if (!open_library_topology(name)) return;
-    workspace_.plan.use_study_file({});
-    workspace_.plan.show_view(PlanPage::View::short_form);
-    workspace_.show_page(Page::plan);
+    if (open_library_topology(name)) workspace_.show_page(Page::plan);
   });
+
   connect(&workspace.library, &LibraryPage::open_topology_requested, this,
           &FileController::open_library_topology);
   connect(&workspace.lessons, &LessonsPage::open_file_requested, this,
@@ -51,11 +50,11 @@ FileController::FileController(QWidget& window, Document& document, Workspace& w
     set_recent_files(recent);
   };
   connect(&workspace.start, &StartPage::forget_file_requested, this, forget, Qt::QueuedConnection);
-  connect(&workspace.review, &ReviewPage::about_to_open_topology, &workspace.design,
-          &DesignViews::end_analyses);
+  connect(&workspace.review, &ReviewPage::about_to_open_topology, &workspace.design.playback,
+          &PlaybackPanel::end_playback);
   connect(&workspace.review, &ReviewPage::topology_opened, this, [this](const QStringList& paths) {
     if (paths.size() == 1 && !is_pipe_path(to_utf8(paths.front()))) add_recent_file(paths.front());
-    workspace_.results.remedies().stop_doubling_guests();
+    workspace_.fix_finder.leave_to_import_review();
     workspace_.design.next_step_bar.show_default_failure_rates_notice();
     workspace_.design.canvas.zoom_to_fit_legibly();
   });
@@ -86,7 +85,7 @@ SaveChoice FileController::show_changes_dialog() {
 }
 
 void FileController::new_document() {
-  workspace_.design.end_analyses();
+  workspace_.design.playback.end_playback();
   document_.new_document();
   workspace_.show_page(Page::design);
 }
@@ -104,7 +103,7 @@ bool FileController::open(const QString& path) {
     import_configuration({path});
     return true;
   }
-  workspace_.design.end_analyses();
+  workspace_.design.playback.end_playback();
   try {
     document_.open(path);
   } catch (const std::exception& error) {
@@ -112,8 +111,7 @@ bool FileController::open(const QString& path) {
     return false;
   }
   add_recent_file(document_.path());
-  workspace_.design.canvas.zoom_to_fit_legibly();
-  workspace_.show_page(Page::design);
+  if (show_opened_document() == Page::plan) return true;
   if (workspace_.design.problems.diagnostics().size() > 1)
     workspace_.show_bottom_panel(BottomPanel::problems);
   if (!document_.is_valid_yaml())
@@ -137,10 +135,19 @@ void FileController::import_configuration(QStringList paths) {
 }
 
 void FileController::open_yaml_as_unsaved_copy(const QString& yaml, const QString& name) {
-  workspace_.design.end_analyses();
+  workspace_.design.playback.end_playback();
   document_.open_text_as_unmodified(yaml, name);
+  show_opened_document();
+}
+
+/// A file that leaves its quantities to the plan opens on that page.
+Page FileController::show_opened_document() {
+  const LoadResult& design = document_.load_result();
+  const bool is_purchase =
+      (design.topology || lacks_only_room(design)) && has_purchase_options(design.root);
   workspace_.design.canvas.zoom_to_fit_legibly();
-  workspace_.show_page(Page::design);
+  workspace_.show_page(is_purchase ? Page::plan : Page::design);
+  return workspace_.current_page();
 }
 
 void FileController::confirm_and_open(const QString& path) {
@@ -159,11 +166,7 @@ bool FileController::open_as_unsaved_copy(const QString& path) {
 }
 
 bool FileController::open_library_topology(const QString& name) {
-  const std::string path = library_topology_path(name.toStdString());
-  if (!contains(starter_names(), name.toStdString())) return open_as_unsaved_copy(to_qstring(path));
-  if (!confirm_discard_changes()) return false;
-  open_yaml_as_unsaved_copy(to_qstring(load_example(name).source.text()), name + ".yaml");
-  return true;
+  return open_as_unsaved_copy(to_qstring(library_topology_path(to_utf8(name))));
 }
 
 void FileController::prompt_open() {

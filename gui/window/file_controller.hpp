@@ -68,6 +68,7 @@ class FileController final : public QObject {
   SaveChoice show_changes_dialog();
   FileConflictChoice show_conflict_dialog();
   bool resolve_file_conflict();
+  Page show_opened_document();
   void reload();
   bool is_protected_from_saving(const QString& path) const;
   void add_recent_file(const QString& path);

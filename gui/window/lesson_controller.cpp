@@ -20,8 +20,8 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
       document_(document),
       workspace_(workspace),
       files_(files),
-      flow_({panel_, workspace.results, workspace.compare, workspace.design.structure,
-             workspace.design.playback, document, workspace.design.scene,
+      flow_({panel_, workspace.results, workspace.compare, workspace.design.playback, document,
+             workspace.design.scene,
              std::bind_front(&FileController::open_yaml_as_unsaved_copy, &files)},
             nullptr) {
   files.open_lesson = [this](const QString& path) {
@@ -90,10 +90,8 @@ bool LessonController::load_lesson(const QString& path) {
     return false;
   }
   if (!confirm_discard_exercise_answers()) return false;
-  if (!panel_.is_active()) {
-    document_path_before_lesson_ = document_.path();
-    workspace_.compare.stash_designs();
-  }
+  if (!panel_.is_active()) document_path_before_lesson_ = document_.path();
+  workspace_.results.set_starts_by_itself(false);
   resuming_task_.cancel();
   workspace_.lessons.remember_lesson(lesson);
   workspace_.score.show_progress(nullptr);
@@ -189,7 +187,8 @@ void LessonController::show_page_for(StepAction action) {
   if (action == StepAction::inject_failures)
     return workspace_.show_bottom_panel(BottomPanel::playback);
   workspace_.results.show_view(ResultsPage::View::summary);
-  if (action == StepAction::simulate) return workspace_.show_page(Page::results);
+  if (action == StepAction::simulate || action == StepAction::show_spofs)
+    return workspace_.show_page(Page::results);
   workspace_.show_page(action == StepAction::compare ? Page::compare : Page::design);
 }
 
@@ -197,8 +196,8 @@ void LessonController::on_lesson_closed() {
   workspace_.score.show_progress(nullptr);
   Q_EMIT active_changed(false);
   workspace_.set_presentation_mode(false);
-  workspace_.design.end_analyses();
-  workspace_.compare.restore_designs();
+  workspace_.design.playback.end_playback();
+  workspace_.results.set_starts_by_itself(true);
   // Discard the student's edits to the lesson's topology without asking to save them.
   if (document_.path().isEmpty()) document_.undo_stack().setClean();
   if (!document_path_before_lesson_.isEmpty()) files_.open(document_path_before_lesson_);

@@ -51,7 +51,6 @@ MainWindow::MainWindow(const QString& settings_folder)
   connect(&lessons_, &LessonController::status_message, &status_bar_, &StatusBar::show_message);
   connect(&actions_, &Actions::status_message, &status_bar_, &StatusBar::show_message);
   connect(&menus_, &Menus::status_message, &status_bar_, &StatusBar::show_message);
-  connect(&appearance_, &Appearance::theme_changed, &menus_, &Menus::set_theme);
   // The status message referred to the document before this edit.
   connect(&document_, &Document::changed, &status_bar_, &StatusBar::clear_message);
   connect(&document_, &Document::changed, this, &MainWindow::update_title);

@@ -34,7 +34,6 @@ class MainWindow final : public QMainWindow {
   YamlEditor& editor() { return workspace_.design.editor; }
   PropertySheet& property_sheet() { return workspace_.design.property_sheet; }
   PlaybackPanel& playback_panel() { return workspace_.design.playback; }
-  StructurePanel& structure_panel() { return workspace_.design.structure; }
   NextStepBar& next_step_bar() { return workspace_.design.next_step_bar; }
   ResultsPage& results_page() { return workspace_.results; }
   ComparePage& compare_page() { return workspace_.compare; }

@@ -40,14 +40,14 @@ Menus::Menus(QMainWindow& window, Document& document, Workspace& workspace, cons
   QMenu& view = add_menu(nullptr, QT_TR_NOOP("&View"), {"zoom-in", "zoom-out", "fit", "-"});
   add_actions(view, {"page-design", "page-results", "page-compare", "page-plan", "page-studies",
                      "page-review", "page-lessons", "page-library", "-"});
-  add_actions(view, {"tray-problems", "tray-outline", "tray-playback", "tray-structure",
-                     "side-brief", "side-properties", "side-text", "-", "present", "dark"});
+  add_actions(view, {"tray-problems", "tray-outline", "tray-playback", "live", "side-brief",
+                     "side-properties", "side-text", "-", "present", "dark"});
   add_menu(&view, QT_TR_NOOP("Text si&ze"),
            {"text-size-100", "text-size-125", "text-size-150", "text-size-175", "text-size-200"});
   add_menu(&view, QT_TR_NOOP("Lan&guage"), {"english", "korean"});
   add_menu(nullptr, QT_TR_NOOP("&Run"),
            {"run", "pause", "stop", "-", "solve", "spof", "-", "playback", "play", "back", "step",
-            "-", "compare-this", "review"});
+            "-", "review"});
   add_menu(nullptr, QT_TR_NOOP("&Help"), {"page-lessons", "page-library", "about"});
   add_toolbar();
   connect(&workspace.design.canvas, &CanvasView::context_menu_requested, this,
@@ -99,15 +99,13 @@ void Menus::add_toolbar() {
     button->setDefaultAction(actions_.by_name().at(name));
     row->addWidget(button);
   }
-  row->addSpacing(kSpacing);
-  row->addWidget(run_button_);
-  retranslator_.add_text_setter([this] { run_button_->setText(tr("Run")); });
-  connect(run_button_, &QPushButton::clicked, &workspace_, &Workspace::run_simulation);
+  row->addWidget(&workspace_.plan.export_buttons);
+  connect(&workspace_, &Workspace::view_changed, this, [this] {
+    workspace_.plan.export_buttons.setVisible(workspace_.current_page() == Page::plan);
+  });
+  workspace_.plan.export_buttons.hide();
+  corner->setMinimumHeight(kControlHeight + kSpacing);  // the tabs keep their height
   workspace_.page_tabs.setCornerWidget(corner);
-}
-
-void Menus::set_theme(const Theme& theme) {
-  run_button_->setIcon(icon_pixmap("run", theme.text_on_accent, 24));
 }
 
 void Menus::show_context_menu(const QString& element, QPoint global_pos) {
@@ -139,7 +137,7 @@ void Menus::add_what_if_actions(QMenu& menu, const QString& element) {
       Q_EMIT status_message(tr("%1: the resulting design is invalid. %2").arg(name(), error));
       return;
     }
-    workspace_.compare.compare_with_what_if_design(name, alternative);
+    workspace_.compare.compare_with({name, alternative.topology, alternative.source.text()});
     workspace_.show_page(Page::compare);
   };
   gui::add_what_if_actions(menu, document_, element, compare);

@@ -14,7 +14,6 @@ class Menus final : public QObject {
         FileController& files);
   /// Adds the "what if" actions for the diagram element named `element` to `menu`.
   void add_what_if_actions(QMenu& menu, const QString& element);
-  void set_theme(const Theme& theme);
   void retranslate() const { retranslator_.retranslate(); }
 
  Q_SIGNALS:
@@ -33,7 +32,6 @@ class Menus final : public QObject {
   Document& document_;
   Workspace& workspace_;
   const Actions& actions_;
-  QPushButton* run_button_ = make_button(ButtonRole::primary, "run");
   QMenu* relations_menu_ = nullptr;
   Retranslator retranslator_;
 };

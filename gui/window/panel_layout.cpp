@@ -7,20 +7,21 @@
 
 namespace nines::gui {
 
-PanelLayout::PanelLayout(const QWidget& window, DesignViews& views, LessonPanel& lesson_panel,
-                         QWidget& pages)
+PanelLayout::PanelLayout(const QWidget& window, DesignViews& views, LiveStrip& strip,
+                         LessonPanel& lesson_panel, QWidget& pages)
     : design_page(*new QSplitter(Qt::Horizontal)),
       lesson_and_pages(*new QSplitter(Qt::Horizontal)),
       window_(window),
       views_(views),
+      strip_(strip),
       lesson_panel_(lesson_panel) {
   side_tabs_->setDocumentMode(true);
   side_tabs_->setTabPosition(QTabWidget::South);
   for (QWidget* tab :
        std::initializer_list<QWidget*>{&views.short_form, &views.property_sheet, &views.editor})
     side_tabs_->addTab(tab, {});
-  for (QWidget* panel : std::initializer_list<QWidget*>{
-           &views.problems_table.table, &views.outline.table, &views.playback, &views.structure})
+  for (QWidget* panel : std::initializer_list<QWidget*>{&views.problems_table.table,
+                                                        &views.outline.table, &views.playback})
     bottom_panels_->addWidget(panel);
   auto* canvas_area = new QWidget;
   auto* column = new QVBoxLayout(canvas_area);
@@ -28,6 +29,7 @@ PanelLayout::PanelLayout(const QWidget& window, DesignViews& views, LessonPanel&
   column->setSpacing(0);
   column->addWidget(&views.next_step_bar);
   column->addWidget(&views.canvas, 1);
+  column->addWidget(&strip);
   canvas_and_bottom_panel_->addWidget(canvas_area);
   canvas_and_bottom_panel_->addWidget(bottom_panels_);
   canvas_and_bottom_panel_->setStretchFactor(0, 1);
@@ -87,10 +89,19 @@ bool PanelLayout::is_window_narrow() const {
 
 void PanelLayout::on_window_resized() {
   if (is_narrow_ != is_window_narrow()) resize_panels();
+  update_strip();
+}
+
+void PanelLayout::update_strip() {
+  constexpr int kMinHeightForCards = 700;
+  strip_.setVisible(wants_strip && !is_presenting && !views_.playback.is_in_playback_mode());
+  strip_.set_cards_visible(window_.height() >= scaled_px(kMinHeightForCards) &&
+                           bottom_panels_->isHidden());
 }
 
 void PanelLayout::resize_panels() {
   is_narrow_ = is_window_narrow();
+  update_strip();
   const bool exercise_edits_properties =
       lesson_panel_.is_active() && !lesson_panel_.step().goals.editable_keys.empty();
   side_tabs_->setVisible((!is_presenting || exercise_edits_properties) &&

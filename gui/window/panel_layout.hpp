@@ -7,16 +7,18 @@
 #include <QTabWidget>
 
 #include "gui/lessons/lesson_panel.hpp"
+#include "gui/live/live_strip.hpp"
 #include "gui/window/design_views.hpp"
 
 namespace nines::gui {
 
-enum class BottomPanel : unsigned char { problems, outline, playback, structure };
+enum class BottomPanel : unsigned char { problems, outline, playback };
 
 class PanelLayout final : public QObject {
   Q_OBJECT
  public:
-  PanelLayout(const QWidget& window, DesignViews& views, LessonPanel& lesson_panel, QWidget& pages);
+  PanelLayout(const QWidget& window, DesignViews& views, LiveStrip& strip,
+              LessonPanel& lesson_panel, QWidget& pages);
 
   void show_side_tab(SideTab tab);
   void show_bottom_panel(BottomPanel panel);
@@ -26,12 +28,15 @@ class PanelLayout final : public QObject {
   /// icons, and opening a bottom panel hides the side tabs.
   void resize_panels();
   void on_window_resized();
+  /// The strip gives way to presentations and playback, and its cards to a low window or a panel.
+  void update_strip();
   void retranslate();
 
   QSplitter& design_page;
   QSplitter& lesson_and_pages;
   /// Hides the side tabs, unless an exercise needs them. Takes effect in `resize_panels`.
   bool is_presenting = false;
+  bool wants_strip = true;  ///< takes effect in `update_strip`
 
  Q_SIGNALS:
   void bottom_panel_changed();
@@ -42,6 +47,7 @@ class PanelLayout final : public QObject {
 
   const QWidget& window_;
   DesignViews& views_;
+  LiveStrip& strip_;
   const LessonPanel& lesson_panel_;
   QTabWidget* side_tabs_ = new QTabWidget;
   QStackedWidget* bottom_panels_ = new QStackedWidget;

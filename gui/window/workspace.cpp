@@ -11,12 +11,15 @@ namespace nines::gui {
 Workspace::Workspace(QMainWindow& window, Document& document, RecentLessons recent_lessons,
                      std::function<bool()> confirm_discard_changes)
     : design(document),
-      results(*new ResultsPage(document)),
-      compare(*new ComparePage(document)),
+      history(document),
+      fix_finder(document),
+      live_strip(*new LiveStrip(document, history, estimator, fix_finder)),
+      results(*new ResultsPage(document, fix_finder, estimator)),
+      compare(*new ComparePage(document, history, estimator)),
       plan(*new PlanPage(document)),
       review(*new ReviewPage(document, std::move(confirm_discard_changes))),
       lessons(*new LessonsPage(std::move(recent_lessons))),
-      panels(window, design, lesson_panel, page_tabs),
+      panels(window, design, live_strip, lesson_panel, page_tabs),
       window_(window),
       document_(document) {
   page_tabs.setObjectName("pages");
@@ -29,16 +32,19 @@ Workspace::Workspace(QMainWindow& window, Document& document, RecentLessons rece
     screens_->addWidget(screen);
   window.setCentralWidget(screens_);
   connect_pages();
+  connect_comparisons();
+  connect_studies();
   retranslate();
   update_review_tab();
 }
 
 Workspace::~Workspace() {
-  delete screens_;  // the pages refer to the members of `design`, so they must be destroyed first
+  delete screens_;  // the pages refer to the members of this class, so they must be destroyed first
 }
 
 void Workspace::connect_pages() {
   connect(&page_tabs, &QTabWidget::currentChanged, this, &Workspace::view_changed);
+  connect(this, &Workspace::view_changed, &panels, &PanelLayout::update_strip);
   connect(&panels, &PanelLayout::bottom_panel_changed, this, &Workspace::view_changed);
   connect(&design, &DesignViews::side_tab_requested, this, &Workspace::show_side_tab);
   connect(&design.playback, &PlaybackPanel::active_changed, this, [this](bool active) {
@@ -59,30 +65,61 @@ void Workspace::connect_pages() {
     show_bottom_panel(BottomPanel::playback);
     design.playback.play_incident(incident);
   });
-  const auto vary = [this](const VariedValue& value) {
+  connect(&results.fixes(), &FixSection::import_review_requested, this, [this] {
+    show_page(Page::review);
+    review.start_review();
+  });
+  connect(&live_strip, &LiveStrip::results_requested, this, [this] {
+    results.show_view(ResultsPage::View::summary);
+    show_page(Page::results);
+  });
+  connect(&live_strip, &LiveStrip::plan_requested, this, [this] { show_page(Page::plan); });
+  connect(&slides, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
+  connect(&review, &ReviewPage::state_changed, this, &Workspace::update_review_tab);
+}
+
+void Workspace::connect_comparisons() {
+  connect(&live_strip, &LiveStrip::comparison_requested, this, [this](std::optional<int> version) {
+    compare.compare_with_version(version);
+    show_page(Page::compare);
+  });
+  connect(&results.fixes(), &FixSection::comparison_requested, this,
+          [this](const DesignChoice& fixed) {
+            compare.compare_with(fixed);
+            show_page(Page::compare);
+          });
+  connect(&library, &LibraryPage::compare_topology_requested, this, [this](const QString& name) {
+    compare.compare_with_file(to_qstring(library_topology_path(to_utf8(name))));
+    show_page(Page::compare);
+  });
+}
+
+void Workspace::connect_studies() {
+  const auto run = [this](LoadedStudy sweep) {
+    studies.run_sweep(std::move(sweep));
+    show_page(Page::studies);
+  };
+  const auto has_design = [this] {
     commit_pending_edits();
     if (!document_.validated_topology()) {
-      Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
-      return;
+      Q_EMIT status_message(
+          tr("A study varies the open design. Draw or open one without errors first."));
     }
-    ask_for_sweep(window_, document_.load_result(), value, [this](LoadedStudy sweep) {
-      studies.run_sweep(std::move(sweep));
-      show_page(Page::studies);
-    });
+    return document_.validated_topology() != nullptr;
+  };
+  const auto vary = [=, this](const VariedValue& value) {
+    if (has_design()) ask_for_sweep(window_, document_.load_result(), value, run);
   };
   // Queued, because a pending edit rebuilds the form whose menu sends the signal.
   connect(&design.short_form, &ShortPropertyForm::vary_requested, this, vary, Qt::QueuedConnection);
   connect(&design.property_sheet, &PropertySheet::vary_requested, this, vary, Qt::QueuedConnection);
+  connect(&studies, &StudiesPage::new_study_requested, this, [=, this](QWidget* anchor) {
+    if (has_design()) ask_for_input_to_vary(*anchor, document_.load_result(), vary);
+  });
   connect(&studies, &StudiesPage::status_message, this, &Workspace::status_message);
   connect(&plan, &PlanPage::sweep_opened, this, [this](const QString& path) {
     studies.open(path);
     show_page(Page::studies);
-  });
-  connect(&slides, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
-  connect(&review, &ReviewPage::state_changed, this, &Workspace::update_review_tab);
-  connect(&library, &LibraryPage::compare_topology_requested, this, [this](const QString& name) {
-    compare.add_design_from_file(to_qstring(library_topology_path(to_utf8(name))));
-    show_page(Page::compare);
   });
 }
 
@@ -183,17 +220,18 @@ void Workspace::run_simulation() {
     if (design.problems.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
     return;
   }
-  show_page(Page::results);
   results.start_simulation();
+  show_page(Page::results);
 }
 
 bool Workspace::is_busy() const {
   return results.job().state() != SimulationJob::State::idle ||
          results.result_diagram().is_busy() || results.is_writing_report() ||
-         compare.is_running() || plan.is_running() || studies.job().is_running() ||
-         review.is_running() || design.playback.is_searching_for_outage() ||
-         design.structure.is_running() || design.problems.is_searching_for_fixes() ||
-         start.is_simulating_examples();
+         estimator.is_running() || fix_finder.is_running() ||
+         live_strip.is_waiting_for_more_edits() || plan.is_running() ||
+         studies.job().is_running() || review.is_running() ||
+         design.playback.is_searching_for_outage() || results.cut_sets().is_running() ||
+         design.problems.is_searching_for_fixes() || start.is_simulating_examples();
 }
 
 }  // namespace nines::gui

@@ -53,6 +53,10 @@ class Workspace final : public QObject {
   void retranslate();
 
   DesignViews design;
+  History history;
+  Estimator estimator;
+  FixFinder fix_finder;
+  LiveStrip& live_strip;
   ResultsPage& results;
   ComparePage& compare;
   PlanPage& plan;
@@ -77,6 +81,8 @@ class Workspace final : public QObject {
 
  private:
   void connect_pages();
+  void connect_comparisons();
+  void connect_studies();
   void set_slides_full_screen(bool enabled);
   void update_review_tab();
 

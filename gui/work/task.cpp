@@ -6,8 +6,10 @@
 #include <QMetaObject>
 #include <QPointer>
 
+#include "engine/base/cores.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/json/run_json.hpp"
+#include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/simulate.hpp"
 
 namespace nines::gui {
@@ -18,9 +20,22 @@ constexpr auto kMinUpdateInterval = std::chrono::milliseconds(100);
 /// The interval between partial results is at least this many times the time to compute one.
 constexpr int kUpdateIntervalToSnapshotTimeRatio = 10;
 
+unsigned window_threads() { return std::max(1U, usable_cores() - 1); }
+
 QString error_message(const std::exception& error) { return translate_message(message_of(error)); }
 
 }  // namespace
+
+Workers window_workers(const std::atomic<bool>& cancelled) {
+  return {.threads = window_threads(), .interrupted = &cancelled};
+}
+
+Campaign default_campaign_of_window(const Topology& topology) {
+  Campaign campaign = default_campaign(topology);
+  campaign.checks_assumptions = true;
+  campaign.threads = window_threads();
+  return campaign;
+}
 
 // ---- BackgroundTask ----
 
@@ -198,6 +213,12 @@ void SimulationJob::stop_with_partial_result() {
   resume();
   shared_state_->interrupted = true;
   shared_state_->resumed.notify_all();
+}
+
+void SimulationJob::cancel() {
+  stop_with_partial_result();
+  shared_state_.reset();
+  set_state(State::idle);
 }
 
 std::string format_result_json(const Topology& topology, const CampaignResult& result) {

@@ -14,10 +14,15 @@
 
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/simulation/exact/exact.hpp"
+#include "studies/simulation/run/runner.hpp"
 #include "topologies/loading/lazily_compiled.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::gui {
+
+/// Background work leaves a core for the GUI thread.
+Workers window_workers(const std::atomic<bool>& cancelled);
+Campaign default_campaign_of_window(const Topology& topology);
 
 /// Runs one function at a time on a worker thread. The `Completion` that the function returns is
 /// then called on the GUI thread, unless the task was cancelled in the meantime.
@@ -64,6 +69,8 @@ class SimulationJob final : public QObject {
   void resume();
   /// Stops the simulation early. `result_updated` then emits the result so far as the final one.
   void stop_with_partial_result();
+  /// Stops the simulation, and emits no further result.
+  void cancel();
   State state() const { return state_; }
   double elapsed_s() const;
 

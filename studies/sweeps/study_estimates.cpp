@@ -9,6 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/simulation/estimate/named_estimates.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "studies/simulation/run/stopping.hpp"
 #include "studies/simulation/version/version.hpp"
 #include "studies/sweeps/stored_design.hpp"
@@ -99,6 +100,7 @@ StudyEstimates estimate_study(
         result->request_rare_cause_check();
         run_drivers({result.get()}, {});
       }
+      if (design.is_complete) simulate_earlier_stages(*result, compiled.campaign);
       design.estimates = result->assessment();
       if (stored.stop_reason && finished == FinishedEstimates::as_saved) {
         std::vector<NamedEstimate> saved = store.saved_estimates(stored.index);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "studies/sweeps/stored_design.hpp"
 #include "studies/sweeps/study_estimates.hpp"
 
@@ -127,6 +128,8 @@ void StudyScheduler::finish_design(std::uint32_t d) {
                              ? "precision"
                              : "runs";
     try {
+      if (!designs_.study().solved_form)
+        simulate_earlier_stages(*design.result, design.result->design().campaign);
       store_->finish_design(d, reason, rows_to_store(designs_, *design.result));
     } catch (const InvalidDesignError&) {
       store_->finish_design(d, "does not work", {});

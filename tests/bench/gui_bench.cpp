@@ -2,7 +2,8 @@
 // 1,000 components. Then prints the median and 95th percentile of the frame time while a canvas
 // with 500 components is panned during a simulation: first a network of racks, then a cluster with
 // pods, replicas and shards, which is also played back. Last, prints the longest stall of the event
-// loop in each of several interactions, as a ratio to the limit of 50 ms.
+// loop in each of several interactions, as a ratio to the limit of 50 ms, and how soon the live
+// figures and the order of a plan follow an edit.
 // nines_gui_bench STORE… prints the time to open and chart each store, as a ratio to 2 s.
 #include <algorithm>
 #include <cstdio>
@@ -19,6 +20,7 @@
 
 #include "gui/window/main_window.hpp"
 #include "tests/bench/rack_network.hpp"
+#include "tests/gui/live/shop.hpp"
 #include "tests/gui/run_settings.hpp"
 
 namespace nines::gui {
@@ -170,6 +172,55 @@ bool report_event_loop_stalls(MainWindow& window, const QString& path) {
   return true;
 }
 
+/// Makes edits, and prints the longest wait until `is_shown`, and the longest stall meanwhile.
+bool report_answers(const char* what, double limit_ms, const std::function<void(int)>& edit,
+                    const std::function<bool()>& is_shown) {
+  QTest::qWait(300);
+  EventLoopStallMeter meter;
+  qint64 longest_ms = 0;
+  for (int i = 0; i < 5; ++i) {
+    QElapsedTimer timer;
+    timer.start();
+    edit(i);
+    while (!is_shown() && timer.elapsed() < 120'000) QTest::qWait(1);
+    longest_ms = std::max(longest_ms, timer.elapsed());
+    QTest::qWait(700 * i);  // the next edit interrupts another step of the work
+  }
+  std::printf("%s: after at most %lld ms, %.2f of the limit\n", what, longest_ms,
+              static_cast<double>(longest_ms) / limit_ms);
+  meter.report(what);
+  return is_shown();
+}
+
+bool report_live_answers(MainWindow& window) {
+  window.action("live")->trigger();
+  Document& document = window.document();
+  const auto set = [&](const KeyPath& path, const char* unit) {
+    return [&document, path, unit](int i) {
+      document.apply_edit("Edit", [&](EditableDocument& edit) {
+        return edit.set(path, std::to_string(3 + i) + unit);
+      });
+    };
+  };
+  const auto has_figures = [&] {
+    return window.workspace().live_strip.current_figures() != nullptr;
+  };
+  window.show_page(Page::design);
+  document.open_text_as_unmodified(test::kShopVersions.back(), "shop.yaml");
+  bool is_ok = report_answers("figures of the shop", 500, set({"groups", "db", "failover"}, "s"),
+                              has_figures);
+  document.open_text_as_unmodified(QString::fromStdString(nines::test::rack_network_yaml(500)),
+                                   "large.yaml");
+  is_ok = report_answers("figures of 500 components", 500, set({"objectives", "rto"}, "h"),
+                         has_figures) &&
+          is_ok;
+  window.open_library_topology("extend-cluster");
+  window.show_page(Page::plan);
+  return report_answers("order", 200, set({"costs", "lifetime"}, "y"),
+                        [&] { return !window.plan_page().planner().is_outdated(); }) &&
+         is_ok;
+}
+
 bool report_store_opening(MainWindow& window, const QString& path) {
   QElapsedTimer timer;
   timer.start();
@@ -196,6 +247,7 @@ int main(int argc, char** argv) {
   QTemporaryDir folder;
   MainWindow window(folder.path());
   window.files().ask_about_changes = [] { return SaveChoice::discard; };
+  window.action("live")->trigger();  // until it is measured
   window.resize(1600, 1000);
   window.show();
   if (frames == 0) {
@@ -222,5 +274,6 @@ int main(int argc, char** argv) {
   window.document().open_text_as_modified(cluster_yaml(), {}, "cluster.yaml");
   window.scene().toggle_expanded("app");
   is_ok = report_panning(window, frames) && report_playback(window, frames) && is_ok;
-  return report_event_loop_stalls(window, folder.filePath("large.yaml")) && is_ok ? 0 : 1;
+  is_ok = report_event_loop_stalls(window, folder.filePath("large.yaml")) && is_ok;
+  return report_live_answers(window) && is_ok ? 0 : 1;
 }

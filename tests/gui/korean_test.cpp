@@ -288,9 +288,9 @@ void collect_schema_keywords(const MapSchema& schema, std::set<const MapSchema*>
 
 TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   MainWindow& w = window();
-  std::set<QString> never_translated{"nines",  "yaml", "json",  "spof",  "esc",        "english",
-                                     "korean", "usd",  "eur",   "min",   "kubernetes", "ms",
-                                     "ctrl",   "alt",  "shift", "enter", "slo",        "nas"};
+  std::set<QString> never_translated{
+      "nines", "yaml",       "json", "spof", "cdn", "esc",   "english", "korean", "usd", "eur",
+      "min",   "kubernetes", "ms",   "ctrl", "alt", "shift", "enter",   "slo",    "nas"};
   std::set<const MapSchema*> visited;
   collect_schema_keywords(document_schema(), visited, never_translated);
   for (const ComponentKind& kind : all_component_kinds()) {
@@ -314,13 +314,12 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   start_runs(w.results_page(), 640);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
-  w.structure_panel().start_analysis();
-  ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
-  w.compare_page().add_current_design();
-  w.compare_page().add_current_design();
-  w.compare_page().set_run_count(1'280);
-  w.compare_page().start_comparison();
-  ASSERT_TRUE(wait_for([&] { return w.compare_page().comparison() != nullptr; }));
+  w.results_page().cut_sets().analyse(document().validated_topology());
+  w.compare_page().compare_with_file(to_qstring(library_topology_path("one-server")));
+  for (const Page page : {Page::compare, Page::plan, Page::design}) {
+    w.show_page(page);
+    wait_until_idle();
+  }
   ASSERT_TRUE(w.playback_panel().begin_playback());
   for (int i = 0; i < 60; ++i) w.playback_panel().step_forward();
   QTest::qWait(50);

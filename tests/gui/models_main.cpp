@@ -28,6 +28,7 @@ int main(int argc, char** argv) {
   qputenv("QT_QPA_PLATFORM", "offscreen");
   QApplication app(argc, argv);
   MainWindow window(QDir::currentPath());
+  window.action("live")->trigger();
   window.show();
   window.open(QApplication::arguments().value(1));
   const auto is_idle = [&] { return !window.is_busy(); };
@@ -38,7 +39,7 @@ int main(int argc, char** argv) {
                    window.results_page().result_without_symmetry_averaging()->estimates);
   if (QApplication::arguments().value(2) == "results") return 0;
   PlanPage& plan = window.plan_page();
-  plan.start_cheapest_design_search();
+  window.show_page(Page::plan);
   test::wait_for([&] { return plan.purchase_analysis() != nullptr || !plan.is_running(); });
   if (plan.purchase_analysis() == nullptr) return 1;
   print_todays_design("GUI plan", *plan.purchase_analysis());

@@ -7,6 +7,7 @@
 #include "gui/review/review_page.hpp"
 #include "gui/style/formatting.hpp"
 #include "tests/bench/rack_network.hpp"
+#include "tests/gui/live/shop.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
 #include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
@@ -19,6 +20,11 @@ using ScreenCallback = std::function<void(const QString&)>;
 
 void wait_until_idle(const MainWindow& window) {
   if (!wait_for([&] { return !window.is_busy(); })) qFatal("the window stays busy");
+}
+
+/// The strip starts a review of each design, so only some screens wait for it.
+void show_strip(MainWindow& w, bool is_shown) {
+  if (w.action("live")->isChecked() != is_shown) w.action("live")->trigger();
 }
 
 /// Puts each part into the first place that the window would offer.
@@ -39,6 +45,7 @@ void draw_company(MainWindow& w) {
 
 void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.files().new_document();
+  show_strip(w, true);
   on_screen("empty");
   for (const char* palette_entry :
        {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack", "rack"})
@@ -48,6 +55,7 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.scene().select({"db-2"});
   w.canvas().remove_selected();
   on_screen("problem");
+  show_strip(w, false);
   draw_company(w);
   w.scene().select({"switch-1"});
   on_screen("company");
@@ -81,13 +89,30 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.workspace().panels.close_bottom_panel();
 }
 
+void visit_live_screens(MainWindow& w, const ScreenCallback& on_screen) {
+  w.document().open_text_as_unmodified(kShopVersions[0], "shop.yaml");
+  w.show_page(Page::design);
+  for (const QString& version : kShopVersions.mid(1))
+    w.document().replace_text("Edit", to_utf8(version));
+  w.scene().select({"web-3"});
+  show_strip(w, true);
+  on_screen("live");
+  w.show_page(Page::results);
+  on_screen("results");
+  w.findChild<QPushButton*>("apply-fix")->click();
+  QTest::qWait(1);
+  w.show_page(Page::compare);
+  on_screen("comparison");
+  show_strip(w, false);
+}
+
 void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   using View = ResultsPage::View;
   w.open_library_topology("web-shop-in-use");
   w.show_page(Page::results);
   start_runs(w.results_page(), 640);
   for (const auto& [view, name] :
-       {std::pair(View::summary, "results"), std::pair(View::estimates, "figures"),
+       {std::pair(View::summary, "causes"), std::pair(View::estimates, "figures"),
         std::pair(View::load, "load"), std::pair(View::downtime_shares, "shares")}) {
     w.results_page().show_view(view);
     on_screen(name);
@@ -100,12 +125,9 @@ void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.workspace().set_presentation_mode(false);
   QMenu menu;
   w.menus().add_what_if_actions(menu, "db-2");
-  w.compare_page().set_run_count(640);
   menu.actions().front()->trigger();
-  on_screen("comparison");
-  menu.actions().back()->trigger();
-  on_screen("comparison-of-three");
-  w.compare_page().clear();
+  on_screen("what-if");
+  w.findChild<QSpinBox*>("runs")->setValue(0);
   w.open_library_topology("san-hidden-spof");
   w.workspace().run_simulation();
   w.results_page().show_view(View::spofs);
@@ -134,9 +156,12 @@ costs: {lifetime: 5y}
 )",
                                        "shop.yaml");
   w.show_page(Page::plan);
-  on_screen("question");
-  w.plan_page().start_cheapest_design_search();
+  on_screen("search");
+  w.open_library_topology("extend-cluster");
+  w.show_page(Page::plan);
   on_screen("plan");
+  w.findChild<PlanInputs*>()->set_rule("objectives.budget", "10000");
+  on_screen("over-budget");
   w.open(to_qstring(nines::test::source_path("studies/library/health-check-interval.yaml")));
   on_screen("studies");
 }
@@ -215,11 +240,13 @@ void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& o
     wait_until_idle(w);
     on_screen(name);
   };
+
   w.open_library_topology("web-shop");
   w.files().save_as(folder + "/new-office.yaml");
   w.workspace().show_start_page();
   when_ready("start");
   visit_design_screens(w, when_ready);
+  visit_live_screens(w, when_ready);
   visit_result_screens(w, when_ready);
   visit_planning_screens(w, when_ready);
   w.show_page(Page::library);

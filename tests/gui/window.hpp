@@ -59,6 +59,7 @@ class MainWindowTest : public ::testing::Test {
     original_save_prompt_ =
         std::exchange(window_->files().ask_about_changes, [] { return SaveChoice::discard; });
     window_->workspace().studies.ask_about_results = [] { return QMessageBox::Discard; };
+    window_->action("live")->trigger();  // most tests need no simulation after each edit
     window_->resize(1280, 800);
     window_->show();
     EXPECT_TRUE(QTest::qWaitForWindowExposed(window_.get()));

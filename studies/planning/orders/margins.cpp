@@ -299,6 +299,10 @@ OrderMargins find_margins(OrderLadder& ladder, std::size_t position, const Worke
       return plan.orders.total > chosen.orders.total - kSameTotal &&
              has_pick(*plan.offering) != is_chosen;
     });
+    const OrderPlan* const own = is_chosen ? &chosen : rival;
+    margins.alternatives.push_back({pick, is_chosen,
+                                    own != nullptr ? own->orders.total - chosen.orders.total : 0.0,
+                                    own != nullptr ? own->design : nullptr});
     // A quote of which nothing is bought makes no other order.
     if (rival == nullptr ||
         (range && !buys_from(chosen.orders, *range) &&

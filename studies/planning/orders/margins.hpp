@@ -33,6 +33,15 @@ struct OrderMargins {
     bool is_growth() const { return path.back() == "growth"; }
   };
 
+  /// The cheapest plan with one quote, scheme or option, of those that cost at least the chosen.
+  struct Alternative {
+    Offering::Pick pick;
+    bool is_chosen = false;
+    double extra_cost = 0.0;
+    std::shared_ptr<const LoadResult> design = {};  ///< null if there is no such plan
+  };
+
+  std::vector<Alternative> alternatives = {};  ///< in the order of the file
   std::vector<Rival> rivals = {};
   std::optional<double> extra_cost_at_once = {};  ///< if there are several orders
   std::vector<Price> prices = {};

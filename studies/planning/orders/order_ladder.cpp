@@ -283,24 +283,4 @@ std::optional<LoadResult> with_enough_room(const LoadResult& file) {
   return ladder.at(0) != nullptr ? std::optional(*ladder.at(0)->design) : std::nullopt;
 }
 
-std::optional<LoadResult> with_larger_first_guess(const LoadResult& file) {
-  std::optional<LoadResult> planned = with_enough_room(file);
-  const auto is_dated = [](const TopologyComponent& c) { return c.spec->added_s.has_value(); };
-  // A part with `added` counts as ordered, and no plan would change it.
-  if (!planned || std::ranges::none_of(planned->topology->components, is_dated)) return planned;
-  const std::set<std::string> sized = read_purchase_options(file).sized_stems;
-  for (const std::size_t factor : {2U, 3U, 4U, 8U, 16U, 32U}) {
-    EditableDocument edit(file.source.text());
-    for (const auto& [key, keys] : file.root.find("components")->entries) {
-      const std::vector<std::string> members = members_of(key.text);
-      if (members.size() > 1 && sized.contains(name_without_numbering(members.front()))) {
-        resize_range(edit.root_to_edit(), key.text,
-                     resized_range(key.text, factor * members.size()));
-      }
-    }
-    if (LoadResult larger = load_edited_design(file, edit); larger.topology) return larger;
-  }
-  return planned;
-}
-
 }  // namespace nines

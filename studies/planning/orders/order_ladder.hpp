@@ -71,7 +71,5 @@ class OrderLadder {
 
 /// Returns the cheapest design for a file that `lacks_only_room`, if there is one.
 std::optional<LoadResult> with_enough_room(const LoadResult& file);
-/// The same for a file that is to be planned again: beside what is owned, it has more of the same.
-std::optional<LoadResult> with_larger_first_guess(const LoadResult& file);
 
 }  // namespace nines

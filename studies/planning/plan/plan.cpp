@@ -243,7 +243,7 @@ void PlanScheduler::judge_earlier_stages(DesignDriver& design) const {
   campaign.checks_assumptions = true;
   campaign.threads = workers_.threads;
   campaign.interrupted = workers_.interrupted;
-  design.set_earlier_stages(simulate_earlier_stages(*design.design().topology, campaign));
+  simulate_earlier_stages(design, campaign);
 }
 
 /// Judges the whole assessment of a feasible design, which then is confirmed, not shown or

@@ -12,6 +12,12 @@ namespace {
 
 void add_stored_figures(std::size_t design, std::vector<NamedEstimate> figures,
                         StoredResults& results) {
+  std::optional<double> is_met;
+  for (const NamedEstimate& figure : figures) {
+    if (figure.measure.starts_with("shown:"))
+      is_met = std::min(is_met.value_or(1.0), figure.estimate.value);
+  }
+  if (is_met) figures.push_back({"", "objectives_met", {*is_met, *is_met, *is_met}});
   for (NamedEstimate& figure : figures) {
     if (figure.measure.contains(':') || figure.service_or_group.contains('/')) continue;
     StoredResults::Column& column =

@@ -347,7 +347,8 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
   run_scheduler(scheduler, options.workers);
   PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
   check_choice(purchase, loaded, options);
-  run_follow_up_analyses(purchase, loaded, options);
+  if (options.follows_up_on_orders || !purchase.has_orders_by_arithmetic())
+    run_follow_up_analyses(purchase, loaded, options);
   return purchase;
 }
 

@@ -224,6 +224,8 @@ struct PurchaseAnalysisOptions {
   /// Receives the analysis so far, on the calling thread: as soon as the plan has chosen, and
   /// again after each later step before the sensitivity analysis, which takes longest.
   std::function<void(const PurchaseAnalysis&)> on_preliminary_result = {};
+  /// Orders that follow from a demand have margins, which say more than the follow-up analyses.
+  bool follows_up_on_orders = true;
 };
 
 /// Selects the cheapest feasible design, then runs the follow-up analyses. Throws as the

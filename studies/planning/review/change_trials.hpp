@@ -45,6 +45,7 @@ class ChangeTrials {
   const std::vector<std::string>& entry_names() const { return entry_names_; }
   /// Returns why the variant is invalid, or an empty string.
   const std::string& error(VariantId id) const { return variants_[id].error; }
+  const ChangeIds& change_ids(VariantId id) const { return variants_[id].change_ids; }
   const LazilyCompiledTopology& topology(VariantId id) const { return *variants_[id].topology; }
   LazilyCompiledTopologyPtr shared_topology(VariantId id) const { return variants_[id].topology; }
   std::uint64_t runs(VariantId id) const {

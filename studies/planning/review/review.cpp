@@ -73,8 +73,7 @@ class Reviewer {
     Review review = make_review();
     if (review.is_complete) review.data_changes = advise_data_changes();
     if (review.is_complete) review.rate_reversal = check_first_advice();
-    if (review.is_complete && imported_.topology_folder)
-      review.missed_incidents = find_incident_fixes(trials_, valid_single_changes(), options_);
+    if (review.is_complete && imported_.topology_folder) review.missed_incidents = fix_incidents();
     review.original = review.is_complete && imported_.topology_folder
                           ? trials_.assess_original_with_typical_values()
                           : trials_.assessment(kOriginalVariant);
@@ -187,17 +186,14 @@ class Reviewer {
   std::vector<ReviewedDataChange> advise_data_changes() const {
     std::vector<ReviewedDataChange> measured;
     const auto consider = [&](const CandidateChange& change, VariantPair pair, double min_share) {
-      const Savings saved = trials_.savings(pair);
-      if (saved.failed_s.empty()) return;
-      const Estimate before = trials_.lost_writes(pair.before).value_or(Estimate{});
-      const Estimate after = trials_.lost_writes(pair.after).value_or(Estimate{});
+      if (savings_of(pair).empty()) return;
+      const ReviewedDataChange effect = effect_on_data(change, pair);
+      const double before = effect.lost_writes_before.value;
       const bool saves_enough =
-          saved.lost_writes.low > 0 &&
-          std::min(saved.lost_writes.value, before.value - after.value) > min_share * before.value;
-      if (change.effect.empty() && !saves_enough) return;
-      measured.push_back({change, before, after,
-                          std::ranges::min(saved.failed_s, {}, &Estimate::value), saved.lost_writes,
-                          may_lack_rare_causes(trials_.assessment(pair.after))});
+          effect.saved_writes.low > 0 &&
+          std::min(effect.saved_writes.value, before - effect.lost_writes_after.value) >
+              min_share * before;
+      if (!change.effect.empty() || saves_enough) measured.push_back(effect);
     };
     for (std::size_t i = 0; i < data_pairs_.size(); ++i)
       consider(imported_.data_changes[i], data_pairs_[i], kWorthwhileShareOfOriginal);
@@ -206,9 +202,44 @@ class Reviewer {
       if (c.result.verdict != ChangeVerdict::advised && c.result.verdict != ChangeVerdict::overlaps)
         consider(c.result.change, c.alone, 0.5);
     }
-    std::ranges::stable_sort(measured, {},
-                             [](const ReviewedDataChange& c) { return c.lost_writes_after.value; });
+    // Of changes that save nearly the same writes, the one with the least downtime goes first.
+    std::ranges::stable_sort(measured, {}, [](const ReviewedDataChange& c) {
+      const double step = kWorthwhileShareOfOriginal * c.lost_writes_before.value;
+      return std::pair(step > 0 ? std::floor(c.lost_writes_after.value / step) : 0.0,
+                       -c.saved_s.value);
+    });
     return measured;
+  }
+
+  ReviewedDataChange effect_on_data(const CandidateChange& change, VariantPair pair) const {
+    const Savings saved = trials_.savings(pair);
+    return {change,
+            trials_.lost_writes(pair.before).value_or(Estimate{}),
+            trials_.lost_writes(pair.after).value_or(Estimate{}),
+            saved.failed_s.empty() ? Estimate{}
+                                   : std::ranges::min(saved.failed_s, {}, &Estimate::value),
+            saved.lost_writes,
+            may_lack_rare_causes(trials_.assessment(pair.after)),
+            describe_variant(pair.after)};
+  }
+
+  std::vector<MissedIncident> fix_incidents() const {
+    const std::vector<ChangeToTry> changes = valid_single_changes();
+    std::vector<MissedIncident> missed = find_incident_fixes(trials_, changes, options_);
+    for (MissedIncident& incident : missed) {
+      for (MissedIncident::Fix& fix : incident.fixes | std::views::take(1)) {
+        const auto tried = std::ranges::find(changes, fix.change.id,
+                                             [](const ChangeToTry& c) { return c.change->id; });
+        fix.effect = effect_on_data(fix.change, {kOriginalVariant, tried->variant});
+      }
+    }
+    return missed;
+  }
+
+  ReviewedVariant describe_variant(VariantId id) const {
+    if (!imported_.topology_folder || !trials_.is_measured(id)) return {};
+    return {trials_.change_ids(id), trials_.shared_topology(id),
+            std::make_shared<const Assessment>(trials_.assessment(id))};
   }
 
   std::vector<ChangeToTry> valid_single_changes() const {
@@ -348,6 +379,7 @@ class Reviewer {
                   .simulated_years = trials_.runs(kOriginalVariant),
                   .is_complete = !trials_.is_interrupted()};
     review.options.workers = {};
+    review.topology = trials_.shared_topology(kOriginalVariant);
 
     std::vector<Estimate> failed_s;
     if (trials_.is_measured(kOriginalVariant)) {
@@ -364,6 +396,7 @@ class Reviewer {
       // Runs that were added after the verdict narrow the intervals of the advice.
       if (candidate.result.verdict == ChangeVerdict::advised) update_savings(candidate);
       ReviewedChange& change = review.changes.emplace_back(candidate.result);
+      change.variant = describe_variant(candidate.alone.after);
       for (std::size_t place = 0; place < change.saved_s.size(); ++place) {
         change.saved_s[place] = candidate.result.saved_s[worst_first[place]];
         if (worst_first[place] == candidate.result.main_entry) change.main_entry = place;

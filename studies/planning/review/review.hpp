@@ -40,6 +40,13 @@ struct ReviewedEntry {
   std::optional<Estimate> failed_with_changes_s = {};
 };
 
+/// A topology with some changes, and its figures.
+struct ReviewedVariant {
+  std::vector<std::string> change_ids = {};
+  LazilyCompiledTopologyPtr topology = {};  ///< null if it was not measured, or is of an import
+  std::shared_ptr<const Assessment> estimates = {};
+};
+
 enum class ChangeVerdict : unsigned char {
   advised,
   over_limit,    ///< worth making, but `kMaxAdvisedChanges` others save more
@@ -64,6 +71,7 @@ struct ReviewedChange {
   std::string error = {};                    ///< why the changed topology is invalid; usually empty
   std::optional<Estimate> lost_writes = {};  ///< a year, with this change; only for a topology
   bool may_lack_rare_causes = false;
+  ReviewedVariant variant = {};
 };
 
 inline constexpr std::size_t kMaxAdvisedChanges = 5;
@@ -82,6 +90,7 @@ struct ReviewedDataChange {
   Estimate saved_s = {};  ///< of the entry that it helps least; negative if more requests fail
   Estimate saved_writes = {};
   bool may_lack_rare_causes = false;
+  ReviewedVariant variant = {};
 };
 
 /// A plausible value of a guessed input, at which another change saves more than the first advice.
@@ -96,7 +105,8 @@ struct RateReversal {
 struct MissedIncident {
   struct Fix {
     CandidateChange change;
-    std::size_t fixed_count = 0;  ///< of all missed incidents
+    std::size_t fixed_count = 0;     ///< of all missed incidents
+    ReviewedDataChange effect = {};  ///< on the yearly figures; only for the first fix
   };
   EventVerdict verdict;
   std::vector<Fix> fixes = {};  ///< those that fix the most incidents first, then the cheapest
@@ -110,10 +120,11 @@ struct Review {
   std::vector<ReviewedDataChange> data_changes = {};
   std::vector<MissedIncident> missed_incidents = {};  ///< worst first; only for a topology
   std::optional<RateReversal> rate_reversal = {};
-  Assessment original = {};           ///< of the files as they are
-  ReviewOptions options = {};         ///< without `workers`
-  std::uint64_t simulated_years = 0;  ///< of the files as they are
-  bool is_complete = true;            ///< false if interrupted
+  LazilyCompiledTopologyPtr topology = {};  ///< of the files as they are
+  Assessment original = {};                 ///< of the files as they are
+  ReviewOptions options = {};               ///< without `workers`
+  std::uint64_t simulated_years = 0;        ///< of the files as they are
+  bool is_complete = true;                  ///< false if interrupted
 };
 
 /// Receives the fraction of the work that is done. Called from any thread, one call at a time.

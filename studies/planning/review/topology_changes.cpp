@@ -9,7 +9,9 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/editing/changes/differences.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/editing/operations/element_entries.hpp"
+#include "topologies/editing/operations/topology_edits.hpp"
 
 namespace nines {
 namespace {
@@ -68,7 +70,10 @@ class TopologyChangeLister {
     for (const auto& [name, why] : structural_spofs(today_)) {
       if (is_full()) break;
       const Message reason("{} is a single point of failure: {}", strip_domain_prefix(name), why);
-      const ChangeSteps fix = generator_->smallest_fix(generator_->today(), name);
+      add({{ChangeStep::Kind::share_hosts, name}}, name, reason);
+      const ChangeSteps fix = stores_data_of_others(name)
+                                  ? ChangeSteps{{ChangeStep::Kind::duplicate, name}}
+                                  : generator_->smallest_fix(generator_->today(), name);
       fix.empty() ? result_.remaining_risks.push_back(reason) : add(fix, name, reason);
     }
     for (const Tier& tier : find_tiers(today_)) {
@@ -101,10 +106,16 @@ class TopologyChangeLister {
 
  private:
   bool is_full() const { return steps_by_id_.size() == kMaxReviewedChanges; }
+  /// The copy of such a component mirrors it.
+  bool stores_data_of_others(const std::string& name) const {
+    const std::optional<ComponentOrGroupRef> ref = find_element(today_, name);
+    return ref && !ref->is_group && group_containing(today_, ref->index) == nullptr &&
+           std::ranges::contains(today_.components, ref, &TopologyComponent::storage);
+  }
   /// Such a change saves money or time at the expense of safety, which only a plan can weigh.
   static bool weakens(const ChangeStep& step) {
     return step.kind == ChangeStep::Kind::remove ||
-           (step.kind == ChangeStep::Kind::set_mode && step.value != "synchronous");
+           (step.kind == ChangeStep::Kind::set_mode && step.value == "asynchronous");
   }
   Message reason_for(const Tier& tier, const ChangeStep& step) const {
     switch (step.kind) {
@@ -114,6 +125,8 @@ class TopologyChangeLister {
       case ChangeStep::Kind::set_type:
         return {"the file lists another type for {}", tier.name};
       case ChangeStep::Kind::set_mode:
+        if (replication_modes(today_, *tier.group) == std::vector<std::string>{"synchronous"})
+          return {"{} stops accepting writes when a replica fails", tier.name};
         return {"{} acknowledges a write before a replica has it", tier.name};
       case ChangeStep::Kind::add_witness:
         return {"{} has an even number of votes", tier.name};
@@ -140,9 +153,11 @@ class TopologyChangeLister {
       result_.remaining_risks.push_back(
           {"not tried, because it is invalid: {}", describe_invalid_change(steps, changed)});
     }
-    if (!changed.topology || !seen_.insert(generator_->fingerprint(*changed.topology)).second)
-      return;
     const ChangeStep::Kind kind = steps.front().kind;
+    const bool keeps_parts = kind == ChangeStep::Kind::share_hosts;  // and so the fingerprint
+    if (!changed.topology ||
+        (!keeps_parts && !seen_.insert(generator_->fingerprint(*changed.topology)).second))
+      return;
     CandidateChange change{.locations = location_of(subject),
                            .finding = reason,
                            .likeness = std::to_string(static_cast<int>(kind)),
@@ -151,11 +166,19 @@ class TopologyChangeLister {
     // The copies of two components may get the same name, and so the changes the same title.
     if (steps_by_id_.contains(change.id)) change.id += " for " + subject;
     if (!steps_by_id_.emplace(change.id, steps).second) return;
-    if (kind == ChangeStep::Kind::set_mode) change.not_counted = "each write waits for a replica";
+    // An in-sync set in place of synchronous replication gains availability, not safety.
+    const auto is_synchronous = [&](const TopologyGroup& group) {
+      return group.declared_name() == subject &&
+             replication_modes(today_, group) == std::vector<std::string>{"synchronous"};
+    };
+    const bool makes_writes_wait =
+        kind == ChangeStep::Kind::set_mode && std::ranges::none_of(today_.groups, is_synchronous);
+    if (makes_writes_wait) change.not_counted = "each write waits for a replica";
+    if (keeps_parts)
+      change.rests_on = "the hosts form a cluster, and each can read the guests' disks";
     if (kind == ChangeStep::Kind::duplicate)
       change.rests_on = "the copy fails independently of the original";
-    change.protects_data =
-        kind == ChangeStep::Kind::set_mode || kind == ChangeStep::Kind::add_backup;
+    change.protects_data = makes_writes_wait || kind == ChangeStep::Kind::add_backup;
     (change.protects_data ? result_.data_changes : result_.candidate_changes).push_back(change);
   }
 

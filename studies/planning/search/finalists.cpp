@@ -126,19 +126,6 @@ void add_scheme_factor(const std::string& name, const std::vector<SearchedDesign
   add_factor({name, {}, {}}, labels, study);
 }
 
-void add_option_factor(const Topology& today, const DesignOption& option,
-                       const std::vector<SearchedDesign>& finalists, Study& study) {
-  const bool is_input = option.kind == DesignOption::Kind::input;
-  if (!is_input && option.kind != DesignOption::Kind::optional_part) return;
-  FinalistLabels labels(finalists.size(),
-                        is_input ? input_of(today, option).text_as_written : "with");
-  for (std::size_t d = 0; d < finalists.size(); ++d) {
-    const auto value = finalists[d].option_values.find(option.key_path);
-    if (value != finalists[d].option_values.end()) labels[d] = value->second;
-  }
-  add_factor_if_it_differs({option.name, {}, {}}, labels, study);
-}
-
 std::vector<Message> explain_sizes_of_tiers(const SearchSpace& space, const LoadResult& design) {
   std::vector<Message> reasons;
   const Topology& topology = *design.topology;
@@ -204,8 +191,6 @@ void set_finalists(const SearchSpace& space, const std::vector<SearchedDesign>& 
     }
     add_factor({choice.name, {}, {}}, labels, study);
   }
-  for (const DesignOption& option : space.options())
-    add_option_factor(today, option, finalists, study);
 }
 
 }  // namespace nines

@@ -274,27 +274,22 @@ class DesignSearch {
   /// Returns the node of this design, or that of an equal one.
   SearchNode* adopt(SearchNode node) {
     cpu_s_ += node.score.cpu_s;
-    SearchNode*& known =
-        by_fingerprint_[space_.fingerprint(node.topology(), {{}, "", node.option_values})];
+    SearchNode*& known = by_fingerprint_[space_.generator().fingerprint(node.topology())];
     if (known != nullptr) return known;
     known = &nodes_.emplace_back(std::move(node));
     summary_.simulated_design_count = nodes_.size();
-    if (options_.on_candidate)
-      options_.on_candidate(known->topology(), known->score.violation.low == 0);
     return known;
   }
 
   /// Makes the changes of `parent` to other orders. Returns null if the design is invalid.
   SearchNode* try_orders(const SearchNode& parent, std::size_t position) {
-    SearchNode node{
-        {space_.ladder()->at(position)->design, parent.option_values, position, parent.steps}};
+    SearchNode node{{space_.ladder()->at(position)->design, position, parent.steps}};
     if (!parent.steps.empty()) {
       node.loaded =
           std::make_shared<const LoadResult>(space_.generator().apply(*node.loaded, parent.steps));
     }
     if (!node.loaded->topology) return nullptr;
-    const auto known =
-        by_fingerprint_.find(space_.fingerprint(node.topology(), {{}, "", node.option_values}));
+    const auto known = by_fingerprint_.find(space_.generator().fingerprint(node.topology()));
     if (known != by_fingerprint_.end()) return known->second;
     SearchNode* const added =
         take_first_look(node, options_.workers) ? adopt(std::move(node)) : nullptr;
@@ -332,15 +327,15 @@ class DesignSearch {
     SearchNode node{{steps.empty() ? parent.loaded
                                    : std::make_shared<const LoadResult>(
                                          space_.generator().apply(*parent.loaded, steps)),
-                     attempt.move->option_values, parent.position, parent.steps}};
+                     parent.position, parent.steps}};
     append(node.steps, attempt.move->steps);
     if (!node.loaded->topology && !node.loaded->errors.empty()) {
       attempt.error = node.loaded->errors.front().message;
       attempt.invalid_change = describe_invalid_change(attempt.move->steps, *node.loaded);
     }
     if (!node.loaded->topology || !space_.allows(node)) return;
-    if (node.option_values == parent.option_values)
-      attempt.unpriced = price_difference(parent.topology(), node.topology()).unpriced;
+
+    attempt.unpriced = price_difference(parent.topology(), node.topology()).unpriced;
     std::erase_if(attempt.unpriced, [&](const std::string& name) {
       return find_component(today_.topology(), name) ||
              find_component(today_.topology(), "domain:" + name);
@@ -353,7 +348,7 @@ class DesignSearch {
     std::vector<std::string> keys;
     std::vector<Attempt> attempts;
     for (const SearchMove& move : moves) {
-      keys.push_back(space_.fingerprint(parent.topology(), move));
+      keys.push_back(space_.generator().fingerprint(parent.topology(), move.steps));
       if (by_fingerprint_.emplace(keys.back(), nullptr).second)
         attempts.push_back({&move, keys.back()});
     }
@@ -510,9 +505,11 @@ LoadedStudy load_search_problem(const LoadResult& today, const DesignSearchOptio
   texts.data_files = today.data_files;
   texts.rare_event_sampling_disabled = !options.samples_rare_events;
   texts.plan_horizon_s = options.horizon_s;
+  const Topology& topology = *today.topology;
   texts.study_text =
-      make_study_yaml(today, {{}, options.request.value_or(PurchaseStudyRequest{}).objectives},
-                      texts.topology_path);
+      fmt::format("nines-study: 1\ntitle: {}\ntopology: {}\n",
+                  double_quoted(topology.title.empty() ? topology.name : topology.title),
+                  double_quoted(texts.topology_path));
   if (const YamlValue* const settings = today.root.find("plan"))
     texts.study_text += "plan: " + to_flow_yaml(*settings) + "\n";
   LoadedStudy problem = load_study(std::move(texts), today);
@@ -605,8 +602,7 @@ std::shared_ptr<OrderLadder> make_ladder(const LoadResult& file, const Workers& 
 LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options) {
   const std::atomic<bool> never_interrupted = false;
   if (options.workers.interrupted == nullptr) options.workers.interrupted = &never_interrupted;
-  SearchSpace space(make_ladder(file, options.workers),
-                    options.request ? std::optional(options.request->options) : std::nullopt);
+  SearchSpace space(make_ladder(file, options.workers));
   LoadedStudy problem = load_search_problem(space.generator().today(), options);
   space.set_values_data(values_lost_data(problem));
   DesignSearch search(space, problem, options);

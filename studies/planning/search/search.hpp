@@ -24,21 +24,17 @@
 #include <optional>
 #include <vector>
 
-#include "studies/planning/search/design_options.hpp"
 #include "studies/simulation/run/runner.hpp"
 #include "studies/sweeps/definition/study.hpp"
 
 namespace nines {
 
 struct DesignSearchOptions {
-  std::optional<PurchaseStudyRequest> request = {};  ///< nullopt: try every change
   std::uint64_t seed = 1;
   bool samples_rare_events = true;
   std::optional<double> horizon_s = {};  ///< nullopt: the planning horizon
   Workers workers = {};
   std::function<void(std::size_t simulated_designs)> progress = {};
-  /// Receives each design once it has had a first look, and whether it may meet the objectives.
-  std::function<void(const Topology& design, bool may_qualify)> on_candidate = {};
 };
 
 /// The quotes or choices of a file have mistakes, or no order of them makes a working system.
@@ -49,7 +45,7 @@ struct UnplannableError : Error<std::runtime_error> {
 };
 
 /// Returns a study of the finalists. `file` must be valid, but for empty failure domains or too
-/// little room. Throws `UnplannableError`, `DesignOptionError`, and as the constructor of
+/// little room. Throws `UnplannableError`, and as the constructor of
 /// `PlanScheduler` does.
 LoadedStudy search_designs(const LoadResult& file, DesignSearchOptions options);
 

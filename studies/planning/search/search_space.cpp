@@ -51,14 +51,9 @@ bool keeps_lags_of_streams(const Topology& today, const TopologyGroup& stated,
 
 }  // namespace
 
-SearchSpace::SearchSpace(std::shared_ptr<OrderLadder> ladder,
-                         std::optional<std::vector<DesignOption>> options)
+SearchSpace::SearchSpace(std::shared_ptr<OrderLadder> ladder)
     : ladder_(std::move(ladder)),
-      generator_(ladder_->at(0) != nullptr ? *ladder_->at(0)->design : ladder_->file()),
-      options_(std::move(options)) {
-  for (const DesignOption& option : this->options())
-    check_design_option(generator_.today(), option);
-}
+      generator_(ladder_->at(0) != nullptr ? *ladder_->at(0)->design : ladder_->file()) {}
 
 std::vector<SearchMove> SearchSpace::keeping_sizes(const SearchedDesign& design,
                                                    std::vector<SearchMove> moves) const {
@@ -75,83 +70,25 @@ std::vector<SearchMove> SearchSpace::keeping_sizes(const SearchedDesign& design,
   return moves;
 }
 
-const DesignOption* SearchSpace::find_option(DesignOption::Kind kind,
-                                             const std::string& name) const {
-  if (!options_) return nullptr;
-  const auto found = std::ranges::find_if(
-      *options_, [&](const DesignOption& o) { return o.kind == kind && o.name == name; });
-  return found == options_->end() ? nullptr : &*found;
-}
-
-bool SearchSpace::may_resize(const Tier& tier) const {
-  if (!has_moves()) return false;
-  const DesignOption* const size = find_option(DesignOption::Kind::group_size, tier.name);
-  if (size != nullptr && !size->values_text.empty()) return true;
-  return tier.is_resizable && (!options_ || tier.group == nullptr || size != nullptr);
-}
-
-/// Adds the lag and the price of a change of replication. Returns false if a change is ruled out.
-bool SearchSpace::adapt_to_options(ChangeSteps& steps) const {
-  const ChangeStep first = steps.front();
-  if (first.kind != ChangeStep::Kind::set_mode) return true;
-  const DesignOption* const option = find_option(DesignOption::Kind::replication, first.target);
-  if (option != nullptr) {
-    const bool is_synchronous = first.value != "asynchronous";
-    if (const auto [path, price] = extra_price_of(*option); !price.empty())
-      steps.push_back({ChangeStep::Kind::set_value, path, is_synchronous ? price : ""});
-    if (!is_synchronous && !option->values_text.empty()) {
-      steps.push_back({ChangeStep::Kind::set_value, option->key_path + ".replication.lag",
-                       yaml_scalar(option->values_text, true)});
-    }
-  }
-  return values_data_ && (!options_ || option != nullptr);
-}
-
-void SearchSpace::add_option_moves(const SearchedDesign& design,
-                                   std::vector<SearchMove>& moves) const {
-  for (const DesignOption& option : options()) {
-    SearchMove move{{{ChangeStep::Kind::give_up, option.key_path}}, "", design.option_values};
-    if (option.kind == DesignOption::Kind::optional_part &&
-        move.option_values.emplace(option.key_path, "without").second)
-      moves.push_back(move);
-    if (option.kind != DesignOption::Kind::input) continue;
-    const std::string own = input_of(*generator_.today().topology, option).text_as_written;
-    for (const std::string& value : split_option_values(option)) {
-      move.steps = {{ChangeStep::Kind::set_value, option.key_path, yaml_scalar(value, true)}};
-      if (const auto [path, price] = extra_price_of(option); !price.empty())
-        move.steps.push_back({ChangeStep::Kind::set_value, path, value == own ? "" : price});
-      move.option_values[option.key_path] = value;
-      if (value == own) move.option_values.erase(option.key_path);
-      moves.push_back(move);
-    }
-  }
-}
-
 std::vector<SearchMove> SearchSpace::small_moves(const SearchedDesign& design) const {
   if (!has_moves()) return {};
   const Topology& topology = *design.loaded->topology;
   std::vector<SearchMove> moves;
-  for (Tier tier : find_tiers(topology)) {
-    tier.is_resizable = may_resize(tier);
-    std::vector<ChangeSteps> changes = generator_.changes_of(topology, tier);
-    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, tier.name);
-    if (sizes != nullptr && !sizes->values_text.empty()) {
-      for (const std::string& size : split_option_values(*sizes))
-        changes.push_back(generator_.resize(topology, tier, std::stoul(size)));
-    }
-    for (ChangeSteps& steps : changes) {
-      if (steps.empty() || !adapt_to_options(steps)) continue;
+  for (const Tier& tier : find_tiers(topology)) {
+    for (const ChangeSteps& steps : generator_.changes_of(topology, tier)) {
+      if (steps.empty() || (steps.front().kind == ChangeStep::Kind::set_mode && !values_data_))
+        continue;
       // An array without a backup is restored too, so only the data would gain.
       if (steps.front().kind == ChangeStep::Kind::add_backup && !values_data_ &&
           tier.group->policy->is_disk_array)
         continue;
-      moves.push_back({steps, tier.name, design.option_values});
+      moves.push_back({steps, tier.name});
       if (!tier.is_resizable) continue;
       for (ChangeSteps& both : with_other_sizes(generator_, topology, tier, steps))
-        moves.push_back({std::move(both), tier.name, design.option_values});
+        moves.push_back({std::move(both), tier.name});
     }
   }
-  add_option_moves(design, moves);
+
   return keeping_sizes(design, std::move(moves));
 }
 
@@ -160,22 +97,19 @@ std::vector<SearchMove> SearchSpace::large_moves(const SearchedDesign& design) c
   if (!has_moves()) return {};
   std::vector<SearchMove> moves;
   for (const auto& [name, reason] : structural_spofs(*design.loaded->topology)) {
-    if (moves.size() < kMaxFixes)
-      moves.push_back({generator_.smallest_fix(*design.loaded, name), "", design.option_values});
+    if (moves.size() < kMaxFixes) moves.push_back({generator_.smallest_fix(*design.loaded, name)});
   }
   // A copy of a domain is a site or rack that the file does not offer.
   std::erase_if(moves, [](const SearchMove& move) {
     return move.steps.empty() || move.steps.front().target.starts_with("domain:");
   });
   for (ChangeSteps& steps : generator_.layouts(*design.loaded->topology))
-    moves.push_back({std::move(steps), "", design.option_values});
+    moves.push_back({std::move(steps)});
   return keeping_sizes(design, std::move(moves));
 }
 
 bool SearchSpace::allows(const SearchedDesign& design) const {
   const std::vector<Tier> tiers = find_tiers(*design.loaded->topology);
-  const bool lacks_part = std::ranges::any_of(design.option_values,
-                                              [](const auto& o) { return o.second == "without"; });
   const Topology& today = *generator_.today().topology;
   return std::ranges::all_of(find_tiers(today), [&](const Tier& old) {
     const auto tier = std::ranges::find(tiers, old.name, &Tier::name);
@@ -187,22 +121,10 @@ bool SearchSpace::allows(const SearchedDesign& design) const {
     if (old.group == nullptr) return true;
     if (!keeps_lags_of_streams(today, *old.group, *design.loaded->topology, *tier->group))
       return false;
-    if (!values_data_ && !lacks_part &&
-        tier->group->backup_keepers.size() < old.group->backup_keepers.size())
+    if (!values_data_ && tier->group->backup_keepers.size() < old.group->backup_keepers.size())
       return false;
-    const std::size_t size = tier->members.size();
-    if (has_own_size || size == old.members.size() || (lacks_part && size < old.members.size()))
-      return true;
-    const DesignOption* const sizes = find_option(DesignOption::Kind::group_size, old.name);
-    return may_resize(old) && (sizes == nullptr || sizes->values_text.empty() ||
-                               contains(split_option_values(*sizes), std::to_string(size)));
+    return has_own_size || tier->members.size() == old.members.size() || may_resize(old);
   });
-}
-
-std::string SearchSpace::fingerprint(const Topology& design, const SearchMove& move) const {
-  std::string text = generator_.fingerprint(design, move.steps);
-  for (const auto& [path, value] : move.option_values) text += fmt::format("\n{}={}", path, value);
-  return text;
 }
 
 }  // namespace nines

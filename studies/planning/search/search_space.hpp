@@ -1,4 +1,4 @@
-// The changes that a search may try: those of the generator that the buyer's options allow.
+// The changes that a search may try: those of the generator that the file allows.
 #pragma once
 
 #include <map>
@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "studies/planning/orders/order_ladder.hpp"
-#include "studies/planning/search/design_options.hpp"
 #include "studies/sweeps/definition/study.hpp"
 #include "topologies/editing/changes/generator.hpp"
 
@@ -16,8 +15,6 @@ namespace nines {
 
 struct SearchedDesign {
   std::shared_ptr<const LoadResult> loaded;
-  /// The inputs and optional parts that differ from today's design, by the option's key path.
-  std::map<std::string, std::string> option_values = {};
   std::size_t position = 0;  ///< of its hosts and disks in the ladder
   ChangeSteps steps = {};    ///< from the design at that position
 };
@@ -25,14 +22,11 @@ struct SearchedDesign {
 struct SearchMove {
   ChangeSteps steps;
   std::string tier = {};  ///< empty if it concerns several tiers or none
-  std::map<std::string, std::string> option_values = {};  ///< of the resulting design
 };
 
 class SearchSpace {
  public:
-  /// Without `options`, every change is allowed. Throws `DesignOptionError`.
-  SearchSpace(std::shared_ptr<OrderLadder> ladder,
-              std::optional<std::vector<DesignOption>> options);
+  explicit SearchSpace(std::shared_ptr<OrderLadder> ladder);
 
   /// The orders of hosts and disks, which no move changes.
   const std::shared_ptr<OrderLadder>& ladder() const { return ladder_; }
@@ -42,9 +36,6 @@ class SearchSpace {
 
   /// Its design of today has the cheapest orders.
   const ChangeGenerator& generator() const { return generator_; }
-  std::vector<DesignOption> options() const {
-    return options_.value_or(std::vector<DesignOption>{});
-  }
   /// False if lost data has neither a price nor a limit. Its safeguards then stay as they are,
   /// because dropping them would seem free.
   bool values_data() const { return values_data_; }
@@ -53,22 +44,17 @@ class SearchSpace {
   std::vector<SearchMove> small_moves(const SearchedDesign& design) const;
   /// Returns the layouts, and the smallest fix for each single point of failure.
   std::vector<SearchMove> large_moves(const SearchedDesign& design) const;
-  /// False if the design has a size that the options rule out, has dropped unvalued backups, or
+  /// False if the design has shrunk a tier that must not shrink, has dropped unvalued backups, or
   /// has lost the lag of a stream.
   bool allows(const SearchedDesign& design) const;
-  bool may_resize(const Tier& tier) const;
-  std::string fingerprint(const Topology& design, const SearchMove& move) const;
+  bool may_resize(const Tier& tier) const { return has_moves() && tier.is_resizable; }
 
  private:
-  const DesignOption* find_option(DesignOption::Kind kind, const std::string& name) const;
-  bool adapt_to_options(ChangeSteps& steps) const;
   std::vector<SearchMove> keeping_sizes(const SearchedDesign& design,
                                         std::vector<SearchMove> moves) const;
-  void add_option_moves(const SearchedDesign& design, std::vector<SearchMove>& moves) const;
 
   std::shared_ptr<OrderLadder> ladder_;
   ChangeGenerator generator_;
-  std::optional<std::vector<DesignOption>> options_;
   bool values_data_ = false;
 };
 

@@ -9,6 +9,7 @@
 #include "studies/report/format/text.hpp"
 #include "studies/simulation/estimate/rows.hpp"
 #include "studies/sweeps/study_estimates.hpp"
+#include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::report {
@@ -17,7 +18,7 @@ namespace {
 using SweepMeasure = StoredResults::Measure;
 constexpr std::size_t kMaxCurves = 8;  // four colours, solid and dashed
 constexpr double kMinSpanOfLogarithmicAxis = 50.0;
-constexpr double kMinSpanOfLogarithmicLevels = 20.0;  // such levels usually grow by a factor
+constexpr double kMinSpanOfLogarithmicLevels = 15.0;  // such levels usually grow by a factor
 constexpr std::array<std::pair<const char*, const char*>, 8> kUsualMeasures{
     {{"downtime_per_year_s", "downtime a year"},
      {"lost_writes_per_year", "lost writes a year"},
@@ -54,12 +55,20 @@ ChartAxis axis_of_levels(const Factor& factor) {
   return axis;
 }
 
+/// Returns the number of a level, or the mean of a distribution.
+std::optional<double> value_of_level(const FactorLevel& level) {
+  if (level.numeric_value || !level.label.ends_with(')')) return level.numeric_value;
+  const auto no_file = [](const std::string&, Message&) { return std::optional<std::string>(); };
+  const DistributionPtr distribution = parse_distribution(level.label, no_file).distribution;
+  return distribution ? std::optional(distribution->mean()) : std::nullopt;
+}
+
 /// The axis of a factor whose levels are numbers, in the unit in which the user wrote them.
 struct FactorAxis {
   explicit FactorAxis(const Factor& factor) : axis{factor.display_name()} {
     std::map<double, std::string> label_by_value;
     for (const FactorLevel& level : factor.levels) {
-      if (level.numeric_value) label_by_value[*level.numeric_value] = level.label;
+      if (const auto value = value_of_level(level)) label_by_value[*value] = level.label;
     }
     if (label_by_value.empty()) return;
     const double first = label_by_value.begin()->first;
@@ -70,7 +79,8 @@ struct FactorAxis {
     axis.is_logarithmic = first > 0 && last > kMinSpanOfLogarithmicLevels * first;
     if (label.ends_with('%')) {
       axis.unit = DisplayUnit::percent;
-    } else if (!unit.empty() && parse_quantity(label, Dimension::duration).value) {
+    } else if (label.ends_with(')') ||
+               (!unit.empty() && parse_quantity(label, Dimension::duration).value)) {
       axis.unit = DisplayUnit::duration;
     } else if (!unit.empty() && !factor.counts_members && number > 0) {
       axis.title += " (" + unit.substr(unit.starts_with(' ') ? 1 : 0) + ")";
@@ -85,7 +95,7 @@ struct FactorAxis {
     }
   }
   double position_of(const FactorLevel& level) const {
-    return scale * *level.numeric_value - origin;
+    return scale * *value_of_level(level) - origin;
   }
 
   ChartAxis axis;
@@ -302,7 +312,7 @@ std::vector<SweepChartKind> suitable_chart_kinds(const Study& study) {
 
 bool has_numeric_levels(const Factor& factor) {
   return std::ranges::all_of(factor.levels,
-                             [](const FactorLevel& l) { return l.numeric_value || l.error; });
+                             [](const FactorLevel& l) { return value_of_level(l) || l.error; });
 }
 
 bool is_more_better(const std::string& key) {
@@ -313,6 +323,11 @@ bool is_more_better(const std::string& key) {
 SweepChart make_sweep_chart(const Study& study, StoredResults::Column values, const SweepView& view,
                             Language language) {
   return SweepChartBuilder(study, std::move(values), view, language).build();
+}
+
+std::string level_text(const Localiser& i18n, const FactorLevel& level) {
+  const std::optional<double> value = value_of_level(level);
+  return value && !level.numeric_value ? i18n.rough_duration(*value) : level.display_name();
 }
 
 std::vector<SweepMeasure> measures_by_interest(const StoredResults& results) {

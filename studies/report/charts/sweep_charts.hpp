@@ -42,6 +42,9 @@ struct SweepChart {
 SweepChart make_sweep_chart(const Study& study, StoredResults::Column values, const SweepView& view,
                             Language language);
 
+/// Returns the name of a level, or the mean if it is a distribution.
+std::string level_text(const Localiser& i18n, const FactorLevel& level);
+
 /// Returns all measures: those that the study names, then the usual ones, then the rest. A usual
 /// measure that no factor changes goes after the others.
 std::vector<StoredResults::Measure> measures_by_interest(const StoredResults& results);

@@ -37,6 +37,9 @@ struct Action {
   std::string command = {};  ///< never wrapped, so that it can be pasted; empty: only in the GUI
   std::string button = {};   ///< the label of the button; empty: the GUI shows the command
   std::any request = {};     ///< what the GUI hands to the owner of the page on a click
+  enum class Look : unsigned char { normal, primary, link };
+  Look look = Look::normal;
+  std::string name = {};  ///< identifies the button, for tests; empty: it is numbered
 };
 
 struct LabelledLine {
@@ -60,14 +63,18 @@ struct Table {
   struct Column {
     std::string title;
     Align align = Align::right;
+    bool has_signs = false;  ///< on screen, a good, warning or bad cell gets the sign of its tone
   };
   struct Row {
     std::vector<Text> cells;           ///< missing cells at the end are empty
     std::optional<double> share = {};  ///< from 0 to 1, drawn as a bar after the cells
+
     std::vector<Action> actions = {};
+    double former_share = 0.0;  ///< on screen, a dashed outline extends the bar to it
   };
   std::vector<Column> columns;
   std::vector<Row> rows = {};
+  bool fills_width = false;  ///< on screen, the columns spread over all the room
 };
 
 struct BulletList {

@@ -143,7 +143,7 @@ std::string prices_text(const Localiser& i18n, const PurchaseAnalysis& purchase)
   return has_losses && !text.empty() ? i18n("{}; before losses", text) : text;
 }
 
-std::string demand_text(const Localiser& i18n, const OrderMargins::Demand& demand) {
+std::string demand_range_text(const Localiser& i18n, const OrderMargins::Demand& demand) {
   const std::string range = demand.lowest == demand.highest ? i18n("only at that value")
                             : demand.lowest.empty()         ? i18n("up to {}", demand.highest)
                             : demand.highest.empty()
@@ -194,12 +194,20 @@ SummaryLines alternative_notes(const Localiser& i18n, const PurchaseAnalysis& pu
   return lines;
 }
 
+SummaryLines demand_notes(const Localiser& i18n, const OrderMargins& margins,
+                          std::size_t max_demands) {
+  SummaryLines lines;
+  for (const OrderMargins::Demand& demand : first_n(margins.demands, max_demands)) {
+    lines.push_back(
+        {i18n(demand.is_growth() ? "Growth" : "Demand"), demand_range_text(i18n, demand)});
+  }
+  return lines;
+}
+
 SummaryLines margin_notes(const Localiser& i18n, const PurchaseAnalysis& purchase,
                           std::size_t max_demands) {
   constexpr std::size_t kMaxTippingPoints = 2;
-  SummaryLines lines;
-  for (const OrderMargins::Demand& demand : first_n(purchase.margins.demands, max_demands))
-    lines.push_back({i18n(demand.is_growth() ? "Growth" : "Demand"), demand_text(i18n, demand)});
+  SummaryLines lines = demand_notes(i18n, purchase.margins, max_demands);
   if (const std::string prices = prices_text(i18n, purchase); !prices.empty())
     lines.push_back({i18n("Prices"), prices});
   for (const auto winner :
@@ -249,7 +257,7 @@ Chart quotes_chart(const Localiser& i18n, const PurchaseAnalysis& purchase) {
       i18n("total over {}, {}", period_text(i18n, purchase.asset_lifetime_s), purchase.currency));
   chart.x.min = 0.0;
   BarSeries& series = chart.bar_series.emplace_back(BarSeries{"", SeriesColor::muted, true, {}});
-  const double total = costs_of_plan(purchase.designs[*purchase.chosen_index]).total.value;
+  const double total = costs_of_plan(purchase.designs[*purchase.chosen_index].costs).total.value;
   for (const OrderMargins::Rival& rival : rivals) {
     const auto row = static_cast<double>(series.bars.size());
     chart.y.categories.push_back(rival.name);

@@ -173,9 +173,9 @@ Table FillHistory::table() const {
   return table;
 }
 
-std::vector<Chart> FillHistory::charts() const {
+std::vector<Chart> FillHistory::charts(std::size_t max_resources) const {
   std::vector<Chart> charts;
-  for (const Curves& curves : first_n(curves_, 2)) {
+  for (const Curves& curves : first_n(curves_, max_resources)) {
     if (!curves.supply.grows()) continue;
     Chart& chart = charts.emplace_back();
     chart.title = capitalise(curves.name);

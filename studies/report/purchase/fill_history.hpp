@@ -16,8 +16,8 @@ class FillHistory {
 
   /// Has a column for the first month, the last one before each delivery, and the end.
   Table table() const;
-  /// Returns those of the two fullest resources.
-  std::vector<Chart> charts() const;
+  /// Returns those of the fullest resources that grow.
+  std::vector<Chart> charts(std::size_t max_resources = 2) const;
   /// Returns "54 guests and 9 TB now; 157 guests and 25 TB in 5 years", or nothing.
   std::string demand_text() const;
   /// Says when what is owned breaks a rule; nothing if it never does, or if nothing is owned.

@@ -106,8 +106,25 @@ std::string times_text(std::size_t count, const std::string& label) {
   return fmt::format("{}\u00a0×\u00a0{}", format_integer(count), label);
 }
 
-std::vector<Order> orders_of(const CandidateDesign& design) {
-  const int lead_time = lead_time_months(*design.compiled->topology);
+PricedDesign::PricedDesign(const PurchaseAnalysis& purchase)
+    : topology(
+          *purchase.designs.at(purchase.chosen_or_closest_design_index.value()).compiled->topology),
+      costs(purchase.designs[*purchase.chosen_or_closest_design_index].costs),
+      is_by_arithmetic(purchase.has_orders_by_arithmetic()) {}
+
+PricedDesign::PricedDesign(const Topology& design) : topology(design) {
+  costs.parts = list_fixed_parts(design);
+  for (const PartCosts& part : costs.parts) {
+    costs.upfront += part.upfront;
+    costs.capital += part.purchases - part.residual_value;
+    costs.residual_value += part.residual_value;
+    costs.running_costs += part.running_costs;
+  }
+  costs.total = {costs.fixed_spending(), costs.fixed_spending(), costs.fixed_spending()};
+}
+
+std::vector<Order> orders_of(const PricedDesign& design) {
+  const int lead_time = lead_time_months(design.topology);
   std::vector<Order> orders;
   for (const PartCosts& part : dearest_first(design.costs.parts)) {
     if (part.quantity_to_buy() == 0) continue;
@@ -122,9 +139,9 @@ std::vector<Order> orders_of(const CandidateDesign& design) {
   return orders;
 }
 
-LifetimeCosts costs_of_plan(const CandidateDesign& design) {
-  LifetimeCosts costs = design.costs;
-  for (const PartCosts& part : design.costs.parts) {
+LifetimeCosts costs_of_plan(const LifetimeCosts& all) {
+  LifetimeCosts costs = all;
+  for (const PartCosts& part : all.parts) {
     const double running = part.running_costs * static_cast<double>(part.owned_quantity) /
                            static_cast<double>(part.quantity);
     costs.running_costs -= running;
@@ -169,10 +186,8 @@ std::string specification_text(const Localiser& i18n, const Topology& topology,
   return join(texts, ", ") + (texts.empty() || bays.empty() ? "" : "; ") + bays;
 }
 
-std::string things_to_buy(const Localiser& i18n, const PurchaseAnalysis& purchase,
-                          const Order& order) {
-  const Topology& topology =
-      *purchase.designs[*purchase.chosen_or_closest_design_index].compiled->topology;
+std::string things_to_buy(const Localiser& i18n, const PricedDesign& design, const Order& order) {
+  const Topology& topology = design.topology;
   std::set<std::size_t> all_hosts;
   for (const TopologyComponent& guest : topology.components)
     all_hosts.insert_range(guest.candidate_hosts);
@@ -180,8 +195,7 @@ std::string things_to_buy(const Localiser& i18n, const PurchaseAnalysis& purchas
   std::size_t disks = 0;
   std::vector<std::string> texts;
   for (const PartCosts& part : order.parts) {
-    if (part.components.empty() || (part.unit_price == 0 && !purchase.has_orders_by_arithmetic()))
-      continue;
+    if (part.components.empty() || (part.unit_price == 0 && !design.is_by_arithmetic)) continue;
     const std::size_t first = part.components.front();
     if (all_hosts.contains(first) && !part.is_on_demand &&
         !topology.components[first].has_network_role(NetworkRole::storage)) {
@@ -204,23 +218,22 @@ std::string things_to_buy(const Localiser& i18n, const PurchaseAnalysis& purchas
   return i18n.join_names(texts);
 }
 
-std::string candidate_text(const Localiser& i18n, const Topology& topology) {
-  std::vector<std::string> texts;
-  for (const PartCosts& part : dearest_first(list_fixed_parts(topology)))
-    texts.push_back(times_text(part.quantity, part_label(i18n, part)));
-  return purchase::with_currency(i18n, format_money(purchase_price(topology)),
-                                 topology.costs.currency) +
-         ": " + join(texts, ", ");
+std::string order_headline(const Localiser& i18n, const PricedDesign& design) {
+  const std::vector<Order> orders = orders_of(design);
+  if (orders.empty()) return {};
+  if (orders.front().month_placed > 0)
+    return i18n("Order nothing until month {}", orders.front().month_placed);
+  const std::string things = things_to_buy(i18n, design, orders.front());
+  return things.empty() ? "" : i18n("Order {} now", things);
 }
 
-Table order_table(const Localiser& i18n, const PurchaseAnalysis& purchase, std::size_t max_parts) {
-  const CandidateDesign& design = purchase.designs[*purchase.chosen_or_closest_design_index];
-  const Topology& topology = *design.compiled->topology;
+Table order_table(const Localiser& i18n, const PricedDesign& design, std::size_t max_parts) {
+  const Topology& topology = design.topology;
   Table table{{{i18n("When"), Table::Align::left},
                {i18n.in_context("purchase")("Order"), Table::Align::left},
                {"", Table::Align::left},
-               {purchase.currency}}};
-  const LifetimeCosts costs = costs_of_plan(design);
+               {topology.costs.currency}}};
+  const LifetimeCosts costs = costs_of_plan(design.costs);
   if (costs.total.value < 0.5) return table;
   double ordered = 0.0;
   for (const Order& order : orders_of(design)) {
@@ -233,7 +246,7 @@ Table order_table(const Localiser& i18n, const PurchaseAnalysis& purchase, std::
     for (const PartCosts& part : order.parts) {
       if (!is_only_a_running_cost(part)) texts.push_back(quantity_and_label(i18n, part));
     }
-    const std::string things = things_to_buy(i18n, purchase, order);
+    const std::string things = things_to_buy(i18n, design, order);
     std::erase(texts, things);
     table.rows.push_back({{i18n("In month {}", order.month_placed),
                            things,
@@ -258,9 +271,9 @@ Table order_table(const Localiser& i18n, const PurchaseAnalysis& purchase, std::
   add(i18n("Repairs"), i18n("expected"), costs.repairs.value);
   add(i18n("Outages and lost data"), i18n("expected"), costs.outage_and_data_loss_cost());
   table.rows.push_back(
-      {{{capitalise(period_text(i18n, purchase.asset_lifetime_s)), Tone::strong},
+      {{{capitalise(period_text(i18n, topology.costs.asset_lifetime_s)), Tone::strong},
         "",
-        {purchase.has_placeholder_prices ? i18n("placeholder prices") : "", Tone::warning},
+        {has_placeholder_prices(topology) ? i18n("placeholder prices") : "", Tone::warning},
         {format_money(costs.total.value), Tone::strong}}});
   return table;
 }

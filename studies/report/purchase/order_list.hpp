@@ -12,10 +12,22 @@ struct Order {
   std::vector<PartCosts> parts = {};  ///< the dearest first
   double price = 0.0;
 };
-std::vector<Order> orders_of(const CandidateDesign& design);
+/// What the list of orders is made from. It needs no simulation.
+struct PricedDesign {
+  /// The chosen or closest design, which must exist.
+  explicit PricedDesign(const PurchaseAnalysis& purchase);
+  /// Orders that arithmetic has found. The costs are those that do not depend on failures.
+  explicit PricedDesign(const Topology& design);
+
+  const Topology& topology;
+  LifetimeCosts costs = {};
+  bool is_by_arithmetic = true;
+};
+
+std::vector<Order> orders_of(const PricedDesign& design);
 
 /// Returns the costs without those of what is owned, which no choice changes.
-LifetimeCosts costs_of_plan(const CandidateDesign& design);
+LifetimeCosts costs_of_plan(const LifetimeCosts& all);
 
 /// Returns the title or model of a part, as plain text.
 std::string part_label(const Localiser& i18n, const PartCosts& part);
@@ -25,17 +37,16 @@ std::string specification_text(const Localiser& i18n, const Topology& topology,
 /// Returns "4 × large".
 std::string times_text(std::size_t count, const std::string& label);
 /// Returns "1 host and 3 disks". What is rented counts only if it follows from the demand.
-std::string things_to_buy(const Localiser& i18n, const PurchaseAnalysis& purchase,
-                          const Order& order);
-/// Names a design that is not simulated yet: "77,200 EUR: 4 × large, 12 × ssd-8".
-std::string candidate_text(const Localiser& i18n, const Topology& topology);
+std::string things_to_buy(const Localiser& i18n, const PricedDesign& design, const Order& order);
+/// Returns "Order 1 host and 3 disks now", or when to order; "" if nothing is bought.
+std::string order_headline(const Localiser& i18n, const PricedDesign& design);
 
 /// Returns the parts of the chosen design by month, the dearest first; none if no design was
 /// chosen.
 std::vector<PartCosts> ordered_parts(const PurchaseAnalysis& purchase);
-/// Lists the first order of the best design in up to `max_parts` rows, then each later one, the
+/// Lists the first order in up to `max_parts` rows, then each later one, the
 /// other costs and the total.
-Table order_table(const Localiser& i18n, const PurchaseAnalysis& purchase,
+Table order_table(const Localiser& i18n, const PricedDesign& design,
                   std::size_t max_parts = SIZE_MAX);
 
 }  // namespace nines::report

@@ -74,7 +74,7 @@ SummaryLines obstacle_notes(const PurchaseReportFormatter& p) {
 Figures key_figures(const PurchaseReportFormatter& p, const std::vector<Order>& orders) {
   const Localiser& i18n = p.i18n;
   const CandidateDesign& design = *p.best_design();
-  const LifetimeCosts costs = costs_of_plan(design);
+  const LifetimeCosts costs = costs_of_plan(design.costs);
   Figures block;
   if (!p.purchase.currency.empty()) {
     double yearly = costs.repairs.value / p.lifetime_years();
@@ -118,14 +118,11 @@ std::string plan_headline(const PurchaseReportFormatter& p) {
     return i18n("No design is shown to meet the objectives");
   if (!has_choice_that_is_met(p)) return i18n("No design meets the objectives");
   const CandidateDesign& design = *p.best_design();
-  const std::vector<Order> orders = orders_of(design);
-  const std::string things = orders.empty() ? "" : things_to_buy(i18n, p.purchase, orders.front());
-  if (!orders.empty() && orders.front().month_placed > 0)
-    return i18n("Order nothing until month {}", orders.front().month_placed);
-  if (!things.empty()) return i18n("Order {} now", things);
+  const PricedDesign priced(p.purchase);
+  if (std::string order = order_headline(i18n, priced); !order.empty()) return order;
   const bool stays = p.purchase.search &&
                      contains(p.purchase.search->designs_as_written, *p.purchase.chosen_index);
-  return stays || (orders.empty() && p.purchase.has_orders_by_arithmetic())
+  return stays || (orders_of(priced).empty() && priced.is_by_arithmetic)
              ? i18n("Order nothing")
              : i18n("Choose {}", design.title);
 }
@@ -134,7 +131,7 @@ Page plan_page(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   Page page(p.language, plan_headline(p) + ".");
   if (p.best_design() == nullptr) return page;
-  const std::vector<Order> orders = orders_of(*p.best_design());
+  const std::vector<Order> orders = orders_of(PricedDesign(p.purchase));
   if (has_choice_that_is_met(p) && !orders.empty() && orders.front().month_placed == 0 &&
       orders.front().price > 0)
     page.title = i18n("{0}, for {1}.", plan_headline(p), money_text(p, orders.front().price));
@@ -144,7 +141,7 @@ Page plan_page(const PurchaseReportFormatter& p) {
   page.add(to_labelled_lines(obstacle_notes(p)));
   if (!has_choice_that_is_met(p)) page.add(Text(i18n("The closest design:")));
   const FillHistory fill(i18n, *p.best_design()->compiled->topology);
-  page.add(order_table(i18n, p.purchase)).add(fill.table());
+  page.add(order_table(i18n, PricedDesign(p.purchase))).add(fill.table());
   SummaryLines lines = design_notes(i18n, p.purchase);
   if (const std::string why = fill.why_now_text(); !why.empty())
     lines.push_back({i18n("Why"), why});
@@ -165,7 +162,7 @@ Page approval_page(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   Page page(p.language);
   if (p.best_design() == nullptr) return page;
-  const std::vector<Order> orders = orders_of(*p.best_design());
+  const std::vector<Order> orders = orders_of(PricedDesign(p.purchase));
   const FillHistory fill(i18n, *p.best_design()->compiled->topology);
   std::vector<std::string> lead;
   if (!has_choice_that_is_met(p)) lead.push_back(i18n("The figures are for the closest design."));
@@ -176,7 +173,7 @@ Page approval_page(const PurchaseReportFormatter& p) {
   const SummaryLines obstacles = unmet_notes(i18n, p.purchase);
   page.add(Text(join(lead, " ")))
       .add(to_labelled_lines(SummaryLines(std::from_range, first_n(obstacles, kMaxObstacles))));
-  const Table table = order_table(i18n, p.purchase, kMaxParts);
+  const Table table = order_table(i18n, PricedDesign(p.purchase), kMaxParts);
   page.add(key_figures(p, orders)).add(table);
   SummaryLines lines = design_notes(i18n, p.purchase);
   lines.push_back(met_line(p));

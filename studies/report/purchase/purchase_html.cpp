@@ -206,7 +206,7 @@ std::string approval_sheet_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::string signature;
   if (p.has_conclusive_choice() && p.best_design()->verdict() == Verdict::met) {
-    const std::vector<Order> orders = orders_of(*p.best_design());
+    const std::vector<Order> orders = orders_of(PricedDesign(p.purchase));
     signature = signature_html(
         i18n,
         orders.size() > 1 ? i18n("First order approved: {}", p.exact_money(orders.front().price))

@@ -26,7 +26,7 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
     out += labelled_line("residual value",
                          "-" + format_money(c.residual_value) + " " + purchase.currency);
   }
-  const double of_owned = c.running_costs - costs_of_plan(chosen).running_costs;
+  const double of_owned = c.running_costs - costs_of_plan(chosen.costs).running_costs;
   add("running costs", {c.running_costs, c.running_costs, c.running_costs},
       of_owned >= 0.5 ? ", " + format_money(of_owned) + " of it for what is owned" : "");
   add("repairs", c.repairs);

@@ -136,7 +136,8 @@ ReportSection improvements_section(const PurchaseReportFormatter& p, Detail deta
                                 ? 0.0
                                 : p.purchase.downtime_cost_per_h.value_or(0.0) / 3600.0;
   // Outages rarely overlap, so removing one cause leaves the downtime of the others unchanged.
-  for (const auto& [label, share, time_text] : first_n(causes, detail == Detail::full ? 2 : 1)) {
+  for (const auto& [label, share, time_text, example] :
+       first_n(causes, detail == Detail::full ? 2 : 1)) {
     if (share.value < 0.1) break;
     const Estimate remaining_s{(1 - share.value) * downtime_s.value,
                                (1 - share.high) * downtime_s.low,

@@ -13,6 +13,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/format/objective_label.hpp"
 #include "studies/report/format/text.hpp"
+#include "studies/report/review/fixes.hpp"
 #include "studies/report/review/import_summary.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
@@ -65,6 +66,8 @@ class ReviewWriter {
     }
     for (const ReviewedChange* change : changes_with(ChangeVerdict::advised))
       page.add(advice(*change));
+    if (review_.is_complete)
+      page.add(unfixed_cause_lines(i18n_, rank_fixes(review_, imported_, page.language)));
     page.add(Section{.title = i18n_("The bad day")}.add(missed_incidents()));
     page.add(Section{.title = i18n_("Data safety")}.add(data_lines()));
     page.add(Section{.title = i18n_("Other changes that were tried")}.add(other_changes()));
@@ -252,7 +255,7 @@ class ReviewWriter {
                                  event_verdict_text(i18n_, verdict)});
       if (fixes.empty())
         notes.push_back({i18n_("fix"), i18n_("no single change that nines tried")});
-      for (const auto& [change, fixed_count] : first_n(fixes, kMaxFixes)) {
+      for (const auto& [change, fixed_count, effect] : first_n(fixes, kMaxFixes)) {
         notes.push_back(
             {i18n_("fix"), i18n_(change.title) + i18n_(". Price: {}", i18n_(change.price))});
         if (!contains(written, change.id)) notes.push_back(edit_line(change));

@@ -233,7 +233,8 @@ Section share_table(const DetailsContext& context, const DowntimeBreakdown& brea
                {context.per_period(i18n("Downtime"))},
                {i18n("Share")},
                context.interval_column()}};
-  for (const auto& [label, share, downtime] : first_n(breakdown.shares, kMaxCausesInDetails)) {
+  for (const auto& [label, share, downtime, example] :
+       first_n(breakdown.shares, kMaxCausesInDetails)) {
     const std::string low = i18n.rounded_percent(share.low);
     const std::string high = i18n.rounded_percent(share.high);
     const std::string interval = spans_all_shares(share) ? i18n("too few samples")

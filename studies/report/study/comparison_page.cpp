@@ -13,6 +13,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/fill_output.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/rule_output.hpp"
 
 namespace nines::report {
 namespace {
@@ -20,21 +21,6 @@ namespace {
 // GitHub limits a comment to 65,536 characters.
 constexpr std::size_t kMaxComparedServices = 20;
 constexpr std::size_t kMaxCheckSentences = 60;
-
-/// Returns the difference in `measure` that matters most, or null. A service that gets worse comes
-/// first, so that a gain elsewhere cannot hide it.
-const DesignDifference* leading_difference(const ComparedDesign& design, ComparedMeasure measure) {
-  const auto rank = [](const DesignDifference& d) {
-    return std::tuple(d.difference.low > 0, d.is_significant(), std::fabs(d.difference.value));
-  };
-  const DesignDifference* leading = nullptr;
-  for (const DesignDifference& d : design.differences) {
-    if (d.measure == measure && d.is_of_whole_service() &&
-        (leading == nullptr || rank(d) > rank(*leading)))
-      leading = &d;
-  }
-  return leading;
-}
 
 class ComparisonPageBuilder {
  public:
@@ -52,6 +38,13 @@ class ComparisonPageBuilder {
                         markdown_code_span(designs_.front().name));
     if (content_.stands_alone) page_.title.insert(0, "nines: ");
     for (std::size_t i = 1; i < designs_.size(); ++i) add_answer(i);
+    for (const ComparedDesign& design : designs_) {
+      if (const std::string stage = worse_stage_text(i18n_, design.estimates); !stage.empty()) {
+        page_.add(Text(i18n_("That is once all orders have arrived. Before, {0} is {1}.",
+                             markdown_code_span(design.name), stage),
+                       Tone::bad));
+      }
+    }
     add_check();
     add_tables();
     add_incident_changes(page_, content_.comparison);
@@ -83,10 +76,11 @@ class ComparisonPageBuilder {
     Section answer{.title = designs_.size() > 2 ? designs_[design].name : ""};
     // With two pods of everything there is hardly any downtime, so an import leads with requests.
     const DesignDifference* leading =
-        changes ? leading_difference(designs_[design], ComparedMeasure::failed_requests_per_year)
+        changes ? leading_difference(designs_[design].differences,
+                                     ComparedMeasure::failed_requests_per_year)
                 : nullptr;
     if (leading == nullptr)
-      leading = leading_difference(designs_[design], ComparedMeasure::unavailability);
+      leading = leading_difference(designs_[design].differences, ComparedMeasure::unavailability);
     if (leading != nullptr) answer.add(headline(designs_[design], *leading));
     if (changes) answer.add(config_difference_lines(i18n_, *changes));
     page_.add(answer);
@@ -273,6 +267,20 @@ class ComparisonPageBuilder {
 };
 
 }  // namespace
+
+const DesignDifference* leading_difference(const std::vector<DesignDifference>& differences,
+                                           ComparedMeasure measure) {
+  const auto rank = [](const DesignDifference& d) {
+    return std::tuple(d.difference.low > 0, d.is_significant(), std::fabs(d.difference.value));
+  };
+  const DesignDifference* leading = nullptr;
+  for (const DesignDifference& d : differences) {
+    if (d.measure == measure && d.is_of_whole_service() &&
+        (leading == nullptr || rank(d) > rank(*leading)))
+      leading = &d;
+  }
+  return leading;
+}
 
 Page comparison_page(const ComparisonContent& content, Language language) {
   return ComparisonPageBuilder(content, language).build();

@@ -21,6 +21,11 @@ struct ComparisonContent {
   bool stands_alone = false;
 };
 
+/// Returns the difference in `measure` that matters most, or null. A service that gets worse comes
+/// first, so that a gain elsewhere cannot hide it.
+const DesignDifference* leading_difference(const std::vector<DesignDifference>& differences,
+                                           ComparedMeasure measure);
+
 Page comparison_page(const ComparisonContent& content, Language language);
 
 }  // namespace nines::report

@@ -9,6 +9,7 @@
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
 
 namespace nines::report {
@@ -127,6 +128,13 @@ std::vector<CheckFinding> find_regressions(const Localiser& i18n, const Compared
                        markdown_code_span(incident_label(i18n, *changes.newly_permanent)))
              : Message("in {}, {} loses its data for good more often: {}", name, service,
                        frequency_text(i18n, {}, changes.permanent_losses->second.value))});
+  }
+  if (const StageFigures* const stage = worse_earlier_stage(design.estimates);
+      stage != nullptr &&
+      stage->downtime_per_year_s.low >
+          (1.0 + tolerance) * worst_downtime_per_year_s(baseline.estimates).high) {
+    found.push_back({"earlier-stages", Message("{} is worse before all orders have arrived: {}",
+                                               name, worse_stage_text(i18n, design.estimates))});
   }
   if (tolerance == kNever) return found;
   append(found, find_worse_verdicts(i18n, baseline, design, RegressionVerdict::worse));

@@ -8,6 +8,7 @@
 #include "studies/report/study/study_findings.hpp"
 #include "studies/report/summary/assumed.hpp"
 #include "studies/report/summary/incident_text.hpp"
+#include "studies/report/summary/rule_output.hpp"
 #include "studies/report/summary/verdict_output.hpp"
 #include "studies/simulation/version/version.hpp"
 
@@ -94,6 +95,12 @@ LabelledLines study_caveats(const LoadedStudy& loaded, const StudyEstimates& est
          i18n("these figures are from nines {}, and only the differences and verdicts are "
               "derived by {}; `nines study resume` archives them and simulates again",
               estimates.format_other_simulator_versions(), version()));
+  }
+  for (const EstimatedDesign& design : designs) {
+    if (const std::string stage = worse_stage_text(i18n, design.estimates); !stage.empty()) {
+      warn(i18n("Stages"), i18n("That is once all orders have arrived. Before, {0} is {1}.",
+                                study_design_name(*loaded.study, design.index, i18n), stage));
+    }
   }
   for (const Diagnostic& column : loaded.missing_units_in_table)
     warn(i18n("Warning"), i18n(column.message));

@@ -66,8 +66,10 @@ constexpr double kMaxUnexplainedShare = 0.19;  // limit on the downtime share li
 class CauseShareGrouper {
  public:
   void add(const std::string& specific_label, const std::string& general_label,
-           const Estimate& share) {
-    add_cause_share(shares_by_general_label_[general_label], specific_label, share);
+           const CauseShare& cause) {
+    add_cause_share(shares_by_general_label_[general_label], specific_label, cause.share);
+    examples_.try_emplace(specific_label, cause.causes);
+    examples_.try_emplace(general_label, cause.causes);
   }
   std::vector<LabelledDowntimeCause> sorted() const {
     SharesByLabel shares;
@@ -76,7 +78,8 @@ class CauseShareGrouper {
         add_cause_share(shares, exact.size() > 1 ? general : label, share);
     }
     std::vector<LabelledDowntimeCause> causes;
-    for (const auto& [label, share] : shares) causes.push_back({label, share});
+    for (const auto& [label, share] : shares)
+      causes.push_back({label, share, {}, examples_.at(label)});
     std::ranges::stable_sort(causes, std::greater<>(),
                              [](const LabelledDowntimeCause& c) { return c.share.value; });
     return causes;
@@ -84,6 +87,7 @@ class CauseShareGrouper {
 
  private:
   std::map<std::string, SharesByLabel> shares_by_general_label_;
+  std::map<std::string, std::vector<Cause>> examples_;
 };
 
 bool top_causes_cover_most_downtime(const std::vector<LabelledDowntimeCause>& causes) {
@@ -162,8 +166,8 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
       return subject == name ? failure_of_mode_text(i18n, name, cause.category.name)
                              : i18n.in_context("cause")("{0} of {1}", mode, subject);
     };
-    by_component.add(label_for(name), label_for(similar.family_label(component)), cause.share);
-    by_mode.add(mode, mode, cause.share);
+    by_component.add(label_for(name), label_for(similar.family_label(component)), cause);
+    by_mode.add(mode, mode, cause);
   }
   const std::vector<LabelledDowntimeCause> detailed = by_component.sorted();
   const bool is_detailed = detail == TriggerDetail::as_needed
@@ -237,14 +241,15 @@ std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& conte
       const auto restart_of = [&](const std::string& name) {
         return context.i18n("{} restart", name);
       };
+      CauseShare restart = set;
+      restart.share = split_off_share(set.share, set.share.value - own->second);
       shares.add(restart_of(display_name_of(topology, own->first)),
-                 restart_of(similar.family_label(own->first)),
-                 split_off_share(set.share, set.share.value - own->second));
+                 restart_of(similar.family_label(own->first)), restart);
       if (!(own->second > 0)) continue;
     }
     if (const std::string label = restart_before_failover_label(context, service, set.causes);
         !label.empty()) {
-      shares.add(label, label, set.share);
+      shares.add(label, label, set);
       continue;
     }
     const std::string general = group_failed_during_resync(topology, set.causes) != nullptr
@@ -253,7 +258,7 @@ std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& conte
     const bool is_exact = general.empty() || ++count <= kMaxExactLabels;
     const std::string exact =
         is_exact ? describe_cut_set(topology, context.i18n, set.causes) : general;
-    shares.add(exact, general.empty() ? exact : general, set.share);
+    shares.add(exact, general.empty() ? exact : general, set);
   }
   return shares.sorted();
 }
@@ -354,6 +359,19 @@ std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& co
       context, service,
       with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause),
       TriggerDetail::category);
+}
+
+std::map<std::string, double> downtime_s_by_label(const RunReportData& report, Language language,
+                                                  std::size_t service) {
+  const SummaryOptions options{.language = language, .medium = Medium::window};
+  const SummaryContext context = make_summary_context(report, options);
+  const ServiceEstimates& s = report.estimates.services.at(service);
+  std::map<std::string, double> downtimes_s;
+  for (const auto list : {causes_by_cut_set, downtime_by_trigger, downtime_by_category}) {
+    for (const LabelledDowntimeCause& cause : list(context, s))
+      downtimes_s.try_emplace(cause.label, cause.share.value * s.downtime_per_year_s.value);
+  }
+  return downtimes_s;
 }
 
 std::vector<LabelledDowntimeCause> notable_causes(const SummaryContext& context,

@@ -105,28 +105,6 @@ std::string spof_warning(const SummaryContext& context) {
   });
 }
 
-/// Suggests doubling the single points of failure, those that cause the most downtime first.
-std::vector<Remedy> spof_remedies(const SummaryContext& context) {
-  constexpr std::size_t kMaxSuggestions = 3;
-  std::map<std::string, double> downtime_s_by_spof;
-  for (const ServiceEstimates* const s : context.top_level_services) {
-    for (const std::string& name : spof_names(*s)) downtime_s_by_spof.try_emplace(name, 0.0);
-    for (const CauseShare& set : s->downtime_by_cut_set) {
-      const auto spof = downtime_s_by_spof.find(only_failed_component(set.causes));
-      if (spof != downtime_s_by_spof.end())
-        spof->second += set.share.value * s->downtime_per_year_s.value;
-    }
-  }
-  std::vector<Remedy> remedies;
-  for (const auto& [name, downtime_s] : downtime_s_by_spof)
-    remedies.push_back({Remedy::Kind::double_element, name});
-  std::ranges::stable_sort(remedies, std::greater<>(),
-                           [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
-  remedies.resize(std::min(remedies.size(), kMaxSuggestions));
-  remedies.push_back({Remedy::Kind::show_spofs});
-  return remedies;
-}
-
 std::string capacity_warning(const SummaryContext& context) {
   const auto shortfall =
       find_capacity_shortfall(context.report.topology, context.report.campaign.horizon_s);
@@ -377,7 +355,7 @@ SummaryLines warning_lines(const SummaryContext& context) {
   const bool was_interrupted = context.report.outcome.stop_reason == StopReason::interrupt;
   add(insufficient_sampling_warning(context),
       {{was_interrupted ? Kind::run_again : Kind::run_longer}});
-  add(spof_warning(context), spof_remedies(context));
+  add(spof_warning(context), {{Remedy::Kind::show_spofs}});
   add(capacity_warning(context), {});
   add(uneven_schedule_warning(context), {});
   add(event_after_lifetime_warning(context), {});

@@ -74,37 +74,6 @@ class CauseToComponentResolver {
   std::vector<std::size_t> clients_;  ///< the source of the load
 };
 
-/// True if one more member makes it less likely that `group` goes down. One more voter does not.
-bool gains_from_another_member(const TopologyGroup& group) {
-  return group.cut_set_model.majority_votes == 0 && group.policy->schema.name != "quorum";
-}
-
-std::optional<Remedy> find_main_cause_remedy(const SummaryContext& context,
-                                             const ServiceEstimates& s,
-                                             const ServiceEstimates& whole,
-                                             const std::string& main_cause) {
-  if (s.downtime_by_cut_set.empty()) return std::nullopt;
-  const Topology& topology = context.report.topology;
-  const std::vector<Cause>& causes = s.downtime_by_cut_set.front().causes;
-  const ComponentFamilyLabeller similar(topology, context.i18n);
-  const bool is_main_cause = main_cause == describe_cut_set(topology, context.i18n, causes) ||
-                             main_cause == similar.describe_similar_cut_sets(causes);
-  if (!is_main_cause) return std::nullopt;
-  const auto has_all_as_members = [&](const TopologyGroup& group) {
-    return std::ranges::count_if(group.members, [&](ComponentOrGroupRef member) {
-             return is_down_in(causes, topology.name_of(member));
-           }) == std::ssize(causes);
-  };
-  // One failure that is no single point of failure causes only a pause, as until a failover.
-  if (contains(spof_names(whole), only_failed_component(causes)))
-    return Remedy{Remedy::Kind::double_element, causes.front().subject};
-  if (causes.size() > 1 && std::ranges::any_of(topology.groups, [&](const TopologyGroup& group) {
-        return gains_from_another_member(group) && has_all_as_members(group);
-      }))
-    return Remedy{Remedy::Kind::add_member, causes.front().subject};
-  return std::nullopt;
-}
-
 }  // namespace
 
 void add_downtimes(const Localiser& i18n, const ServiceEstimates& service,
@@ -123,16 +92,9 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
   const SummaryOptions options{.language = language, .medium = Medium::window};
   const SummaryContext context = make_summary_context(report, options);
   const ServiceEstimates& s = context.estimates.services.at(service);
-  const ServiceEstimates& whole =
-      context.estimates.services.at(s.parent_service_index.value_or(service));
   ServiceHeadline headline;
   headline.causes = downtime_causes(context, s);
   headline.sentence = headline_sentence(context, s, headline.causes);
-  if (!headline.causes.empty()) {
-    headline.main_cause_remedy =
-        find_main_cause_remedy(context, s, whole, headline.causes[0].label);
-  }
-
   return headline;
 }
 

@@ -11,7 +11,8 @@ namespace nines::report {
 struct LabelledDowntimeCause {
   std::string label;
   Estimate share;  ///< fraction of the downtime; merged causes add up their confidence limits
-  std::string downtime = {};  ///< such as "12 min"; empty unless `add_downtimes` has set it
+  std::string downtime = {};        ///< such as "12 min"; empty unless `add_downtimes` has set it
+  std::vector<Cause> example = {};  ///< the largest of the cut sets or triggers with this label
 };
 /// Sets the time that each share stands for, in the period for which `service` is scaled.
 void add_downtimes(const Localiser& i18n, const ServiceEstimates& service,
@@ -28,12 +29,18 @@ struct ObjectiveVerdict {
 struct ServiceHeadline {
   std::string sentence;  ///< such as "The shop service is down 1.7 h a year. …"
   std::vector<LabelledDowntimeCause> causes;  ///< largest share first
-  /// Adds redundancy against the largest cause; nullopt if that would not help.
-  std::optional<Remedy> main_cause_remedy = {};
 };
 
 /// Returns the headline of the service with this index in `Estimates::services`.
 ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service);
+
+/// Returns the yearly downtime under each label that a cause of `make_headline` can have.
+std::map<std::string, double> downtime_s_by_label(const RunReportData& report, Language language,
+                                                  std::size_t service);
+
+/// Returns a line for each objective and rule, the missed ones first. The text names the service if
+/// there are several.
+SummaryLines list_verdicts(const RunReportData& report, Language language);
 
 /// The share of a service's downtime that involves each component. A cut set is attributed to each
 /// of its components, a group's failover or other delay to each member, overload to the client.

@@ -40,9 +40,10 @@ std::string event_rate_text(const SummaryContext& context, double count, const c
 /// Never rounds up to a whole number: 3.996 nines must not appear as 4.00.
 std::string key_nines_text(const Estimate& nines, RunState state) {
   const double width = nines.high - nines.low;
-  const int decimals = state == RunState::finished || width < 0.03 ? 2 : width < 0.3 ? 1 : 0;
+  const int decimals = state == RunState::finished || width < 0.03 ? 2 : 1;
+  const bool is_rough = state == RunState::running && width >= 0.3;
   const double limit = std::floor(nines.value) + 1.0 - std::pow(0.1, decimals);
-  return fmt::format("{:.{}f}", std::min(nines.value, limit), decimals);
+  return fmt::format("{}{:.{}f}", is_rough ? "~" : "", std::min(nines.value, limit), decimals);
 }
 
 KeyFigure availability_figure(const SummaryContext& context, const ServiceEstimates& s,

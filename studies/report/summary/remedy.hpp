@@ -8,8 +8,6 @@ namespace nines::report {
 
 struct Remedy {
   enum class Kind : unsigned char {
-    double_element,        ///< add a second `subject`, a component or failure domain
-    add_member,            ///< add one more like `subject` to a group that is already redundant
     set_slo,               ///< set an availability objective
     set_rto,               ///< set a recovery time objective
     set_rpo,               ///< set a recovery point objective

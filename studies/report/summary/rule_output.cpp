@@ -29,6 +29,14 @@ SummaryLines rule_lines(const Localiser& i18n, const std::vector<RuleVerdict>& v
   return lines;
 }
 
+std::string worse_stage_text(const Localiser& i18n, const Assessment& assessment) {
+  const StageFigures* const stage = worse_earlier_stage(assessment);
+  if (stage == nullptr) return {};
+  return i18n("down {0} a year in months {1} to {2}",
+              i18n.rough_duration(stage->downtime_per_year_s.value), stage->first_month,
+              stage->last_month);
+}
+
 SummaryLines stage_lines(const Localiser& i18n, const Topology& topology,
                          const Assessment& assessment) {
   if (topology.first_month == 0) return {};

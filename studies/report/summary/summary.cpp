@@ -48,7 +48,7 @@ Block causes_block(const SummaryContext& context) {
        {context.with_per_year_or_run_suffix(i18n("Downtime"))},
        {leads_with_reliability(*context.top_level_services.front()) ? i18n("Share of downtime")
                                                                     : i18n("Share")}}};
-  for (const auto& [label, share, downtime] : causes)
+  for (const auto& [label, share, downtime, example] : causes)
     table.rows.push_back({{label, downtime, i18n.rounded_percent(share.value)}, share.value});
   return table;
 }

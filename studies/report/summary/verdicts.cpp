@@ -124,6 +124,27 @@ ObjectiveVerdict objective_verdict(const SummaryContext& context, const Objectiv
   return {objective_label(context.i18n, o), verdict_and_figure(context, o), verdict_of(o)};
 }
 
+SummaryLines list_verdicts(const RunReportData& report, Language language) {
+  const SummaryOptions options{.language = language, .medium = Medium::window};
+  const SummaryContext context = make_summary_context(report, options);
+  const std::vector<const ObjectiveEstimate*> unmet = unmet_objectives(context.estimates);
+  SummaryLines lines;
+  for (const ObjectiveEstimate& o : context.estimates.objectives) {
+    const bool is_of_all = has_per_service_version(context, o);
+    if (is_of_all && !contains(unmet, &o)) continue;
+    std::string& text = lines.emplace_back(objective_line(context, o)).text;
+    if (is_of_all) text.insert(0, context.i18n("for all services together: "));
+    if (is_per_service_objective(o) && context.top_level_services.size() > 1)
+      text.insert(0, o.subject + ": ");
+  }
+  for (const RuleVerdict& rule : report.estimates.rules) {
+    lines.push_back({context.i18n(rule.name), rule_verdict_text(context.i18n, rule),
+                     tone_of(verdict_for(rule.reason()))});
+  }
+  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
+  return lines;
+}
+
 SummaryLines verdict_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const bool is_single_service = context.top_level_services.size() == 1;

@@ -9,6 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/simulation/assessment/typical_values.hpp"
 #include "studies/simulation/assessment/unseen_causes.hpp"
+#include "studies/simulation/estimate/data_loss.hpp"
 #include "studies/simulation/estimate/measures.hpp"
 #include "studies/simulation/estimate/objectives.hpp"
 #include "studies/simulation/estimate/period.hpp"
@@ -338,6 +339,32 @@ std::vector<const ObjectiveEstimate*> unmet_objectives(const Estimates& estimate
       unmet.push_back(&o);
   }
   return unmet;
+}
+
+namespace {
+
+Estimate downtime_of_last_stage_s(const Assessment& assessment) {
+  Estimate worst{0.0, 0.0, 0.0};
+  for (const ServiceEstimates& s : assessment.services) {
+    if (!s.parent_service_index && s.downtime_per_year_s.value >= worst.value)
+      worst = s.downtime_per_year_s;
+  }
+  return worst;
+}
+
+}  // namespace
+
+const StageFigures* worse_earlier_stage(const Assessment& assessment) {
+  const auto worst = std::ranges::max_element(
+      assessment.earlier_stages, {}, [](const auto& s) { return s.downtime_per_year_s.value; });
+  const bool is_worse = worst != assessment.earlier_stages.end() &&
+                        worst->downtime_per_year_s.low > downtime_of_last_stage_s(assessment).high;
+  return is_worse ? &*worst : nullptr;
+}
+
+Estimate worst_downtime_per_year_s(const Assessment& assessment) {
+  const StageFigures* const stage = worse_earlier_stage(assessment);
+  return stage != nullptr ? stage->downtime_per_year_s : downtime_of_last_stage_s(assessment);
 }
 
 StageFigures figures_of_stage(const Topology& stage, const Assessment& assessment) {

@@ -111,6 +111,10 @@ Verdict verdict_of(const Assessment& assessment);
 /// service's own explains it.
 std::vector<const ObjectiveEstimate*> unmet_objectives(const Estimates& estimates);
 
+/// Returns the earlier stage with the most downtime, if that is clearly more than in the last.
+const StageFigures* worse_earlier_stage(const Assessment& assessment);
+/// Returns the yearly downtime of the least available service in its worst stage.
+Estimate worst_downtime_per_year_s(const Assessment& assessment);
 /// Returns the figures of `stage`, whose runs gave `assessment`.
 StageFigures figures_of_stage(const Topology& stage, const Assessment& assessment);
 

@@ -83,6 +83,8 @@ struct Campaign {
   DistributionForm distribution_form = DistributionForm::as_written;
   /// `simulate` records convergence for the first N services.
   std::size_t charted_service_count = 0;
+  /// Whether `simulate` keeps what `compare_results` needs to pair its runs with those of another.
+  bool keeps_block_means = false;
   /// Whether the assumptions that matter are named, and the table of incidents is complete.
   bool checks_assumptions = false;
   const std::atomic<bool>* interrupted = nullptr;

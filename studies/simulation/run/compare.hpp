@@ -145,6 +145,17 @@ std::vector<DesignDifference> compute_measure_differences(const DesignResultView
                                                           const DesignResultView& alternative,
                                                           double confidence);
 
+struct CampaignResult;
+
+/// A design that `simulate` has run with `Campaign::keeps_block_means`.
+struct SimulatedVersion {
+  std::string name;
+  const System& system;
+  const CampaignResult& result;
+};
+/// Compares two designs that were simulated separately, with the same seed.
+Comparison compare_results(const SimulatedVersion& baseline, const SimulatedVersion& alternative);
+
 /// Simulates each design as `simulate` does. All have the same seed, so components with the same
 /// name get the same random numbers. Confidence intervals are paired-t intervals with blocks as
 /// replications (Law, "Simulation Modeling and Analysis", 2015, section 10.2.1). So a fixed number

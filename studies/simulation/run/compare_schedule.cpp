@@ -9,6 +9,7 @@
 #include "studies/simulation/run/assumption_check.hpp"
 #include "studies/simulation/run/compare.hpp"
 #include "studies/simulation/run/lifetime_runs.hpp"
+#include "studies/simulation/run/simulate.hpp"
 #include "studies/simulation/run/stopping.hpp"
 
 namespace nines {
@@ -79,6 +80,7 @@ class ComparisonSchedule {
   }
 
   Comparison run(std::optional<double> margin) {
+    for (DesignDriver& driver : drivers_) simulate_earlier_stages(driver, driver.design().campaign);
     if (!margin || !are_all_differences_negligible()) {
       for (DesignDriver& driver : drivers_) driver.follow_stopping_rules();
     }
@@ -306,6 +308,20 @@ bool is_worse_with_typical_values(const ComparedDesign& baseline, const Compared
   return excess > 0 &&
          d.difference.value - d.of_new_restores + excess >
              std::max(margin * (d.baseline.value + baseline_growth), d.negligible_growth);
+}
+
+Comparison compare_results(const SimulatedVersion& baseline, const SimulatedVersion& alternative) {
+  const CampaignResult& a = baseline.result;
+  const CampaignResult& b = alternative.result;
+  Comparison comparison{
+      {{baseline.name, a.outcome, a.estimates, {}},
+       {alternative.name, b.outcome, b.estimates,
+        compute_measure_differences({baseline.system, a.estimates, a.block_means},
+                                    {alternative.system, b.estimates, b.block_means},
+                                    a.campaign.confidence),
+        compare_incidents(baseline.system, a.estimates, alternative.system, b.estimates)}}};
+  use_same_rate_basis(comparison.designs);
+  return comparison;
 }
 
 Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,

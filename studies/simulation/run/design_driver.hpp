@@ -53,10 +53,10 @@ class DesignDriver {
   /// Requests the first plain runs again with typical values, if the design has any.
   void request_typical_runs();
   void request_event_trials();
-  /// Takes the result of `simulate_earlier_stages`.
+  /// See `simulate_earlier_stages`.
   void set_earlier_stages(std::vector<StageFigures> stages) { earlier_stages_ = std::move(stages); }
   bool lacks_earlier_stages() const {
-    return !earlier_stages_ && !design_->topology->earlier_stages.empty();
+    return !earlier_stages_ && design_->topology && !design_->topology->earlier_stages.empty();
   }
 
   // ---- Blocks

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "studies/simulation/assessment/assessment.hpp"
+#include "studies/simulation/run/compare.hpp"
 
 namespace nines {
 
@@ -22,6 +23,7 @@ struct CampaignResult {
   std::vector<std::string> group_names;  ///< parallel to `outcome.summary.groups`
   /// For each charted service, the history of its estimate.
   std::vector<std::vector<ConvergencePoint>> convergence;
+  BlockMeanSeries block_means = {};  ///< empty without `Campaign::keeps_block_means`
 };
 
 }  // namespace nines

@@ -70,6 +70,7 @@ class CampaignResultBuilder {
     CampaignResult result = result_;
     result.outcome = driver.outcome();
     result.estimates = driver.assessment();
+    result.block_means = driver.block_means();
     const auto runs = static_cast<double>(result.outcome.summary.runs);
     for (std::size_t s = 0; s < result.convergence.size(); ++s) {
       auto& points = result.convergence[s];
@@ -115,8 +116,9 @@ class SingleFailureTask {
 
 }  // namespace
 
-std::vector<StageFigures> simulate_earlier_stages(const Topology& topology,
-                                                  const Campaign& campaign) {
+void simulate_earlier_stages(DesignDriver& driver, const Campaign& campaign) {
+  if (!driver.lacks_earlier_stages() || campaign.measure_options.until_first_outage) return;
+  const Topology& topology = *driver.design().topology;
   std::vector<StageFigures> stages;
   for (const auto& stage : topology.earlier_stages) {
     Campaign own = campaign;
@@ -130,7 +132,7 @@ std::vector<StageFigures> simulate_earlier_stages(const Topology& topology,
     stages.push_back(
         figures_of_stage(*stage, simulate(LazilyCompiledTopology(*stage), own).estimates));
   }
-  return stages;
+  driver.set_earlier_stages(std::move(stages));
 }
 
 CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
@@ -140,13 +142,13 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
   const System& system = topology.system(campaign.distribution_form);
   CampaignResultBuilder builder(topology, system, campaign);
   DesignDriver driver(std::make_shared<CompiledDesign>(compile_design(system, &topology, campaign)),
-                      DesignDriver::Replication::none);
+                      campaign.keeps_block_means ? DesignDriver::Replication::of_64_runs
+                                                 : DesignDriver::Replication::none);
   driver.set_progress_callback([&](const Progress& progress) {
     builder.record_convergence(*progress.summary_so_far);
     if (on_progress) on_progress(progress, [&] { return builder.build_result(driver); });
   });
-  if (driver.lacks_earlier_stages() && !campaign.measure_options.until_first_outage)
-    driver.set_earlier_stages(simulate_earlier_stages(topology, campaign));
+  simulate_earlier_stages(driver, campaign);
   SingleFailureTask single_failures(topology, campaign);
   // Returns the workers for a phase that must end when `share` of the time limit is left.
   const auto workers_leaving = [&](double share) {

@@ -22,8 +22,10 @@ using OnProgress =
 CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
                         const OnProgress& on_progress = {});
 
-/// Simulates each earlier stage like `campaign`, but over its own months.
-std::vector<StageFigures> simulate_earlier_stages(const Topology& topology,
-                                                  const Campaign& campaign);
+class DesignDriver;
+
+/// Simulates each earlier stage of the design like `campaign`, but over its own months. Does
+/// nothing if the driver has those figures.
+void simulate_earlier_stages(DesignDriver& driver, const Campaign& campaign);
 
 }  // namespace nines

@@ -10,7 +10,6 @@
 #include <QTextBlock>
 
 #include "gui/document/problem_text.hpp"
-#include "gui/results/redundancy_fix.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
@@ -80,9 +79,9 @@ TEST_F(DesignPage, DatabasePairIsDownForHalfAMinuteAtEachFailureOfItsPrimary) {
 TEST_F(DesignPage, ReadyMadePartsCiteEveryValueAndHaveShortLines) {
   add("part:load-balancer-pair");
   add("part:web-servers");
-  add_and_answer("part:kubernetes-deployment", "Let web call app");
+  add_and_answer("part:kubernetes-deployment", "Let web send requests to app");
   add("part:database-pair");
-  add_and_answer("part:database-pair", "Let app call db-5");
+  add_and_answer("part:database-pair", "Let app send requests to db-5");
   for (const char* kind : {"rack", "rack", "data_centre"}) add(kind);
   ASSERT_TRUE(document().validated_topology());
   const Topology& topology = *document().validated_topology();
@@ -184,10 +183,9 @@ TEST_F(DesignPage, DoublingAndReplacingTheDesignAreOneUndoStepEach) {
   const std::string before = document().text();
   const QString server = to_qstring(document().displayed_topology().name_of(
       document().displayed_topology().groups.front().members.front()));
-  EXPECT_TRUE(
-      find_redundancy_fix(document(), {report::Remedy::Kind::double_element, to_utf8(server)}));
-  EXPECT_FALSE(find_redundancy_fix(document(), {report::Remedy::Kind::double_element, "nothing"}));
-  EXPECT_NE(window().scene().find_component_item(document().make_redundant(server)), nullptr);
+  window().scene().select({server});
+  window().action("twin")->trigger();
+  EXPECT_EQ(document().displayed_topology().groups.front().members.size(), 2U);
   const std::string doubled = document().text();
   document().replace_text("Keep", "nines: 1\n");
   document().undo_stack().undo();
@@ -200,7 +198,8 @@ TEST_F(DesignPage, DoublingTheRackOfADrawnDesignLeavesNoSinglePointOfFailure) {
   for (const char* kind :
        {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack"})
     add(kind);
-  EXPECT_EQ(document().make_redundant("domain:rack-1"), "domain:rack-2");
+  window().scene().select({"domain:rack-1"});
+  window().action("twin")->trigger();
   expect_no_problems();
   EXPECT_TRUE(analyse_structure(*document().validated_topology(), 0,
                                 {.max_cut_order = 1, .compute_probabilities = false})

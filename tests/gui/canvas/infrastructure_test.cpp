@@ -240,7 +240,7 @@ TEST_F(Infrastructure, ARedundantNasIsAMirrorAndNoSinglePointOfFailure) {
 TEST_F(Infrastructure, AllClientsOfAGroupGetItsNewDatabaseAndDeletionsLeaveNothingBehind) {
   drop("Web servers");
   drop("Users");
-  answer("Let users-1 call web");
+  answer("Let users-1 send requests to web");
   drop("Database pair");
   for (const TopologyService& service : topology().services)
     EXPECT_EQ(service.paths.front().groups().size(), 2U);
@@ -320,12 +320,14 @@ class FollowedFixes : public Infrastructure {
       click("next-step");
       if (auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
         QList<QAction*> answers = menu->actions();
+        if (const QMenu* const more = menu->findChild<QMenu*>()) answers << more->actions();
         const auto is_removal = [](const QAction* a) { return a->text().startsWith("Remove"); };
-        answers.removeIf([](const QAction* a) { return a->isSeparator(); });
+        answers.removeIf([](const QAction* a) { return a->isSeparator() || a->menu() != nullptr; });
         if (answers.size() > 1) answers.removeIf(is_removal);
-        choose_in_menu(
-            *menu,
-            answers[static_cast<qsizetype>(random_() % static_cast<unsigned>(answers.size()))]);
+        menu->hide();
+        answers[static_cast<qsizetype>(random_() % static_cast<unsigned>(answers.size()))]
+            ->trigger();
+        menu->close();
         ++question_count_;
       }
       wait_until_idle();

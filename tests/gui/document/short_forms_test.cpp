@@ -25,7 +25,8 @@ TEST_F(ShortForms, AreWrittenOutWithTheFirstEditAndReturnWithUndo) {
     wait_until_idle();
   }
   EXPECT_EQ(document().text(), kSlas);
-  EXPECT_FALSE(document().make_redundant("db").isEmpty());
+  window().scene().select({"db"});
+  window().action("twin")->trigger();
   wait_until_idle();
   ASSERT_TRUE(document().validated_topology()) << document().text();
   EXPECT_EQ(document().validated_topology()->groups.back().members.size(), 2U);

@@ -3,7 +3,6 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
-#include "gui/plan/plan_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "tests/gui/window.hpp"
 
@@ -200,7 +199,7 @@ TEST_F(Keyboard, FillsInEveryFieldOfThePropertySheet) {
     // The rows are rebuilt from the document after each change, so look each row up again.
     for (const auto& [keys, value] : typed) {
       const QTreeWidgetItem* const row = window().property_sheet().find_row(keys);
-      EXPECT_TRUE(row != nullptr && row->text(1) == value &&
+      EXPECT_TRUE(row != nullptr && (row->text(1) == value || row->text(1) == value + " %") &&
                   to_qstring(document().text()).contains(value))
           << to_utf8(element_name + ": " + keys.join('.') + " = " + value);
     }
@@ -227,25 +226,18 @@ TEST_F(Keyboard, TypesIntoTheYamlEditor) {
   EXPECT_TRUE(wait_for([&] { return yaml_value_at({"title"}) == "1.5, 2"; }));
 }
 
-TEST_F(Keyboard, FillsInThePurchasePlanningForm) {
+TEST_F(Keyboard, FillsInTheTablesAndRulesOfAPlan) {
   press(Qt::Key_F7, Qt::ShiftModifier);
-  tab_to("buy web");
-  fill_fields({"4000", "60"});
-  EXPECT_EQ(price_of(*document().validated_topology(), "web-1", "run"), "60 USD/month");
-  tab_to("writes shop");
-  fill_fields({"20"});
-  tab_to("values size groups.web");
-  fill_fields({"2, 3, 5"});
-  tab_to("availability");
-  fill_fields({"99.95 %"});
-  tab_to("outages_per_year");
-  fill_fields({"3", "40", "150ms"});
+  tab_to("quotes");
+  press(Qt::Key_Home, Qt::ControlModifier);
+  press(Qt::Key_End);
+  type("4000");
+  press(Qt::Key_Return);
+  EXPECT_TRUE(document().text().contains("buy: 4000 EUR")) << document().text();
+  tab_to("objectives.availability");
+  fill_fields({"99.95 %", "4"});
   EXPECT_EQ(yaml_value_at({"objectives", "availability"}), "99.95 %");
-  const PurchaseStudyRequest request = window().findChild<PlanForm*>()->study_request();
-  EXPECT_EQ(std::ranges::find(request.options, "web", &DesignOption::name)->values_text, "2, 3, 5");
-  const decltype(request.objectives) objectives{
-      {"lost_writes_per_year", "40"}, {"outages_per_year", "3"}, {"response_time_s", "150ms"}};
-  EXPECT_EQ(request.objectives, objectives);
+  EXPECT_EQ(yaml_value_at({"costs", "lifetime"}), "4y");
 }
 
 TEST_F(Keyboard, FillsInTheSimulationSettings) {

@@ -36,7 +36,6 @@ class TypedInput : public UserInputTest {
   void open_starter() {
     window().open_library_topology("vm-cluster");
     click_tab("Plan");
-    click("plan-short-form");
   }
   /// Calls `act`, which must open a message box, and returns the text of that.
   static std::string message_after(const std::function<void()>& act) {
@@ -84,46 +83,51 @@ TEST_F(TypedInput, AnAvailabilityIsNotTakenForAFailureRate) {
 
 TEST_F(TypedInput, OwnedHostsStayWhenTheDemandGrows) {
   open_starter();
-  type("owned large", "3");
-  type("types.guest.count", "75");
-  type("types.guest.runs_on.memory", "24GB");
-  type("types.guest.count", "120");
-  EXPECT_EQ(error_at("types.guest.count"), "");
-  EXPECT_FALSE(document().text().contains("added")) << document().text();
-  EXPECT_EQ(text_of("owned large"), "3") << document().text();
+  paste("owned", "Name\tvCPUs\tMemory\tCount\nold\t64\t256\t3");
+  type(cell("demand", "vm", "Count"), "75");
+  type(cell("demand", "vm", "Memory"), "24GB");
+  type(cell("demand", "vm", "Count"), "120");
+  EXPECT_TRUE(design_contains("count: 120") && !design_contains("added")) << document().text();
+  EXPECT_TRUE(design_contains("owned: 3")) << document().text();
 }
 
-TEST_F(TypedInput, ADotBeforeThreeDigitsIsQuestioned) {
+TEST_F(TypedInput, ADotBeforeThreeDigitsIsQuestionedAndStaysInItsCell) {
   open_starter();
   const std::string before = document().text();
-  for (const char* field : {"types.small.cost.buy", "types.guest.data"}) {
-    type(field, "9.500");
-    EXPECT_NE(error_at(field).find("thousands or decimals"), std::string::npos) << field;
+  for (QTableWidgetItem* const item :
+       {&cell("quotes", "small", "Price"), &cell("demand", "vm", "Storage")}) {
+    type(*item, "9.500");
+    wait_until_idle();
+    EXPECT_EQ(item->text(), "9.500");
+    EXPECT_TRUE(item->toolTip().contains("thousands or decimals")) << to_utf8(item->toolTip());
   }
   EXPECT_EQ(document().text(), before);
 }
 
 TEST_F(TypedInput, ACorrectedQuoteStaysAQuote) {
   open_starter();
-  EXPECT_TRUE(has_placeholder_prices(*document().validated_topology()));
   for (const char* model : {"small", "large", "ssd-4", "ssd-8", "switch", "small"}) {
-    const QString field = QStringLiteral("types.%1.cost.buy").arg(model);
-    type(field, to_qstring(text_of(field)).remove(',') + "0");
+    QTableWidgetItem& price = cell("quotes", model, "Price");
+    type(price, price.text().remove(',') + "0");
   }
-  EXPECT_FALSE(has_placeholder_prices(*document().validated_topology())) << document().text();
+  wait_for([&] {
+    return window().plan_page().planner().answer().design &&
+           !window().plan_page().planner().is_outdated();
+  });
+  EXPECT_FALSE(has_placeholder_prices(*window().plan_page().planner().answer().design->topology))
+      << document().text();
 }
 
 TEST_F(TypedInput, AnOrderMarksOnlyPlaceholdersAndIsNotSavedWithOldPrices) {
   open_starter();
-  type("types.switch.cost.buy", "4100");
-  find_cheapest();
+  type(cell("quotes", "switch", "Price"), "4100");
+  stop_at_recommendation();
   const std::string order = report::order_csv(*window().plan_page().purchase_analysis());
   EXPECT_NE(order.find("4100,8200,0,EUR,false"), std::string::npos) << order;
   EXPECT_NE(order.find("EUR,true"), std::string::npos) << order;
-  click("plan-short-form");
-  type("types.switch.cost.buy", "4200");
+  type(cell("quotes", "switch", "Price"), "4200");
   for (const char* button : {"plan-order", "plan-report"})
-    EXPECT_TRUE(message_after([&] { click(button); }).starts_with("The inputs have changed"));
+    EXPECT_FALSE(visible(button).isEnabled());
 }
 
 TEST_F(TypedInput, ALessonLeavesTheSettingsOfLaterRunsAlone) {

@@ -85,7 +85,7 @@ class LessonCitations : public MainWindowTest {
       Q_EMIT panel().exercise_box().solution_requested();
       return wait_until_idle();
     }
-    window().compare_page().set_run_count(256);
+
     if (!panel().step().answers.empty()) panel().select_answer(0);
     panel().findChild<QPushButton*>("deed")->click();
     if (action == StepAction::inject_failures) window().playback_panel().pause();

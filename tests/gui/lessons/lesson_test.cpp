@@ -57,7 +57,7 @@ TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
                                                       {0, 1},     {1, 2, 1}, {1, 1},      {1, 0, 2},
                                                       {2, 2},     {1, 1},    {2, 1, 2, 2}};
   MainWindow& w = window();
-  w.compare_page().set_run_count(1'280);  // enough, because the compared designs differ widely
+
   LessonPanel& panel = w.lesson_panel();
   const std::vector<QString> paths = lesson_paths_for_ui_language();
   for (std::size_t l = 0; l < correct_answers.size(); ++l) {

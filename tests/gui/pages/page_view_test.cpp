@@ -213,11 +213,9 @@ objectives: {availability: 99 %}
 
 TEST_F(PagesOfCommands, SpofHasTheSameFiguresInEachMedium) {
   window().open_library_topology("spof-moved");
-  window().action("spof")->trigger();
-  expect_page("spof", "has 1 single point of failure", [&] {
-    window().findChild<QPushButton*>("spof-report")->click();
-    window().structure_panel().findChildren<QDialog*>().back()->hide();
-  });
+  window().results_page().show_view(ResultsPage::View::cut_sets);
+  window().show_page(Page::results);
+  expect_page("spof", "has 1 single point of failure");
 }
 
 }  // namespace

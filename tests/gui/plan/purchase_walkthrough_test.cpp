@@ -45,12 +45,6 @@ class PurchaseWalkthrough : public UserInputTest {
 
 TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign) {
   draw_database_pair();
-  click_tab("Compare");
-  QWidget& years = visible("Number of runs");
-  QTest::keyClick(&years, Qt::Key_A, Qt::ControlModifier);
-  QTest::keyClicks(&years, "3200");
-  QTest::keyClick(&years, Qt::Key_Return);
-  click_tab("Design");
   click("what-if");
   click_menu_item("What if: synchronous replication");
   wait_until_idle();
@@ -61,29 +55,25 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
   const double lost_synchronously = total_lost_writes(compared.at(1).estimates)->value;
   EXPECT_NEAR(lost_asynchronously, kLostWritesPerYear, 0.05 * kLostWritesPerYear);
   EXPECT_LT(lost_synchronously, 0.01 * kLostWritesPerYear);
-  const QStringList& comparison = window().compare_page().painted_summary().screen_reader_texts();
-  EXPECT_EQ(to_utf8(comparison.front()),
-            "Synchronous replication: lost writes per year go from 130 to 0.");
-  EXPECT_TRUE(comparison.contains("db: synchronous replication instead of asynchronous."));
+  EXPECT_TRUE(contains_text(window(), "Lost writes per year: 130 less."));
+  EXPECT_TRUE(contains_text(window(), "db: synchronous replication instead of asynchronous."));
 
   // A server is down over 2 h a year. One alone misses the objective, and so does a synchronous
   // pair, which needs both. An asynchronous pair loses 5 years × 126 writes × 50 USD = 31,500 USD,
-  // which is more than an in-sync set costs, which goes on without a failed replica.
+  // and an in-sync set goes on without a failed replica.
   click_tab("Plan");
-  type("buy db", "4,000");
-  type("run db", "50");
-  type("lost write", "50");
-  type("availability", "99.99");
-  type("buy replication groups.db", "3000");
-  find_cheapest();
+  paste("quotes", "Name\tPrice\tPrice a month\n" +
+                      visible<QTableWidget>("quotes").item(0, 0)->text() + "\t4,000\t50");
+  type("costs.lost_write", "50");
+  type("objectives.availability", "99.99");
+  stop_at_recommendation();
 
   ASSERT_EQ(chosen_design_labels(), "2 in_sync_set;");
   const PurchaseAnalysis& purchase = *window().plan_page().purchase_analysis();
   EXPECT_TRUE(purchase.is_conclusive);
-  EXPECT_EQ(visible<QTableWidget>("planned-designs").rowCount(), std::ssize(purchase.designs));
+
   const double server_cost = 4000 + 60 * 50;
-  EXPECT_NEAR(purchase.designs.at(*purchase.chosen_index).costs.total.value, 2 * server_cost + 3000,
-              330);
+  EXPECT_NEAR(purchase.designs.at(*purchase.chosen_index).costs.total.value, 2 * server_cost, 330);
   const CandidateDesign& today = purchase.designs.front();
   EXPECT_EQ(today.factor_settings.at(0).level_label, "2 asynchronous");
   EXPECT_NEAR(today.costs.total.value, 2 * server_cost + 5 * 50 * kLostWritesPerYear, 1650);
@@ -93,36 +83,27 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
       QTextDocumentFragment::fromHtml(read_file_bytes(path_in_home("purchase.html")))
           .toPlainText()
           .replace(QChar(0xA0), ' ');
-  const QString summary =
-      window().plan_page().painted_summary().screen_reader_texts().join('|').replace(QChar(0xA0),
-                                                                                     ' ');
-  EXPECT_TRUE(summary.startsWith("Buy 2 × db")) << to_utf8(summary);
-  EXPECT_TRUE(summary.contains("2 db with replication to an in-sync set")) << to_utf8(summary);
+  EXPECT_TRUE(plan_text().contains("2 db with replication to an in-sync set")) << plan_text();
   for (const QString& text :
        {QString("2 db with replication to an in-sync set"), QString("asynchronous replication"),
-        QString("99.99 %"), QString("11,000 USD"), QString("17,000 USD"), QString("Signature")})
+        QString("99.99 %"), QString("8,000 EUR"), QString("14,000 EUR"), QString("Signature")})
     EXPECT_TRUE(report.contains(text)) << to_utf8(text);
 }
 
 TEST_F(PurchaseWalkthrough, FromTheStartPageToAnOrderList) {
   window().findChild<QAbstractButton*>("begin-purchase")->click();
   auto* const starters = window().findChild<QMenu*>("starters");
-  ASSERT_EQ(starters->actions().size(), 6);
+  ASSERT_EQ(starters->actions().size(), 9);
   starters->findChild<QAction*>("starter-file-server")->trigger();
   starters->close();
-  wait_until_idle();
 
-  // The twelve disks of the starter hold 128 TB, so the form must make room for this demand.
-  type("types.files.data", "130");
-  EXPECT_EQ(error_at("types.files.data"), "");
-  type("types.hdd-24.cost.buy", "400");
-  type("owned chassis", "1");
+  type(cell("demand", "share", "Storage"), "130");
+  type(cell("quotes", "hdd-24", "Price"), "400");
   EXPECT_TRUE(design_contains("buy: quote"));
-  find_cheapest();
+  stop_at_recommendation();
 
   // 130 TB grow to 209 TB, which need 262 TB usable. RAID-Z2 gets 82 % out of 14 × 24 TB.
-  const QStringList& summary = window().plan_page().painted_summary().screen_reader_texts();
-  EXPECT_TRUE(summary.contains("Buy 14 × hdd-24")) << to_utf8(summary.join('|'));
+  EXPECT_TRUE(plan_text().contains("14 × hdd-24")) << plan_text();
   const QTemporaryDir folder;
   QFile order(folder.filePath("order.csv"));
   window().plan_page().save_order(order.fileName());

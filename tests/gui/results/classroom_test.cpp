@@ -80,6 +80,7 @@ TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {
       "services: {s: {from: users, through: g}}\n",
       {}, "safe.yaml");
   start_runs(w.results_page(), 640);
+  w.show_page(Page::results);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "is never down"));

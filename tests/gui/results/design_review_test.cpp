@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 #include <QScreen>
 
+#include <QTabBar>
 #include "gui/style/formatting.hpp"
 #include "tests/gui/menu.hpp"
 #include "tests/gui/run_settings.hpp"
@@ -60,21 +61,22 @@ TEST_F(DesignReview, DrawsAndSimulatesADesignInFiveDragsAndTwoClicks) {
   MainWindow& w = window();
   draw_web_shop();
   click(w.next_step_bar().button());  // adds an availability objective
-  click(w.findChild<QPushButton*>("run"));
+  QTabBar* const tabs = w.workspace().page_tabs.tabBar();
+  click(tabs, tabs->tabRect(static_cast<int>(Page::results)).center());
   EXPECT_EQ(std::pair(palette_drag_count_, click_count_), std::pair(5, 2));
   EXPECT_NE(document().text().find("through: [edge, web, db]"), std::string::npos)
       << document().text();
   // The rack with two of the three web servers is down for 4 h every 3 years: 3.82 nines.
   EXPECT_NEAR(w.results_page().snapshot().service_estimates().nines.value, 3.82, 0.05);
   EXPECT_TRUE(contains_text(w.results_page(), "Main cause: rack-1 failure."));
-  EXPECT_TRUE(w.results_page().painted_summary().screen_reader_texts().contains("SLO 99.9 %"));
+  EXPECT_TRUE(contains_text(w.results_page(), "SLO 99.9 %"));
 }
 
 TEST_F(DesignReview, ContextMenuRunsAWhatIfComparisonWithoutOneDatabase) {
   MainWindow& w = window();
   draw_web_shop();
   const std::string original_yaml = document().text();
-  w.compare_page().set_run_count(1'280);
+
   const QPoint at = w.canvas().mapFromScene(component_position("db-2"));
   QContextMenuEvent right_click(QContextMenuEvent::Mouse, at,
                                 w.canvas().viewport()->mapToGlobal(at));
@@ -85,12 +87,11 @@ TEST_F(DesignReview, ContextMenuRunsAWhatIfComparisonWithoutOneDatabase) {
   choose_in_menu(*menu, menu->actions().front());
   wait_until_idle();
   ASSERT_TRUE(w.compare_page().isVisible());
-  const QStringList& summary_texts = w.compare_page().painted_summary().screen_reader_texts();
-  EXPECT_TRUE(summary_texts.front().startsWith("Without db-2: site has") &&
-              summary_texts.front().endsWith("more downtime per year."))
+  const QStringList& summary_texts = w.compare_page().page().screen_reader_texts();
+  EXPECT_TRUE(summary_texts.front().startsWith("The downtime rises from"))
       << to_utf8(summary_texts.front());
-  EXPECT_TRUE(summary_texts.contains("Removed: db-2."));
-  EXPECT_TRUE(summary_texts.contains("Now a single point of failure: db-1."));
+  EXPECT_TRUE(contains_text(w, "Removed: db-2."));
+  EXPECT_TRUE(contains_text(w, "Now a single point of failure: db-1."));
   EXPECT_EQ(document().text(), original_yaml);
   expect_no_problems();
 }
@@ -290,18 +291,6 @@ TEST_F(DesignReview, SlidesFlagAStaleResultAndShowTheSimulatedTopology) {
   wait_until_idle();
   EXPECT_TRUE(w.results_page().snapshot().diagram_content.topology->planned_work.empty());
   EXPECT_TRUE(w.results_page().snapshot().stale_reason.isEmpty());
-}
-
-TEST_F(DesignReview, ComparedDesignsAreRestoredAfterALesson) {
-  MainWindow& w = window();
-  w.open_library_topology("web-shop");
-  w.compare_page().add_current_design();
-  w.lessons().begin_lesson(lesson_paths_for_ui_language()[0]);
-  w.compare_page().add_design_from_file(to_qstring(library_topology_path("one-server")));
-  w.lesson_panel().end_lesson();
-  const auto* designs = w.compare_page().findChild<QTableWidget*>("designs");
-  ASSERT_EQ(designs->rowCount(), 1);
-  EXPECT_EQ(to_utf8(designs->item(0, 0)->text()), "web-shop");
 }
 
 TEST_F(DesignReview, PlaybackMarksASplitBrainGroupAsDown) {

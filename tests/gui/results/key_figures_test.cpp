@@ -21,7 +21,7 @@ TEST_F(KeyFigures, ShowNinesDowntimeAndLostWritesWithIntervalsAndObjectives) {
   const auto [availability, downtime, lost_writes] = page().snapshot().key_figures();
   for (const report::KeyFigure& figure : {availability, downtime, lost_writes}) {
     EXPECT_TRUE(figure.notes.front().starts_with("95 % CI ")) << figure.notes.front();
-    EXPECT_TRUE(summary_texts().contains(to_qstring(figure.value))) << figure.title;
+    EXPECT_FALSE(summary_texts().filter(to_qstring(figure.value)).isEmpty()) << figure.title;
     EXPECT_FALSE(figure.missing_input) << figure.title;
   }
   // The primary fails about 12 times a year, and each time loses 20 writes/s × 500 ms.
@@ -66,10 +66,10 @@ TEST_F(KeyFigures, AreMarkedAsPreliminaryWhileTheSimulationRuns) {
   document().open_text_as_unmodified(to_qstring(one_server_yaml("server")), "a.yaml");
   window().show_page(Page::results);
   start_runs(page(), 2'000'000'000);
-  EXPECT_TRUE(wait_for([&] { return summary_texts().contains("Downtime, so far"); }));
+  EXPECT_TRUE(wait_for([&] { return contains_text(page(), "Downtime, so far"); }));
   page().job().stop_with_partial_result();
   wait_until_idle();
-  EXPECT_TRUE(summary_texts().contains("Downtime"));
+  EXPECT_FALSE(contains_text(page(), "Downtime, so far"));
   EXPECT_NE(button("run-again"), nullptr);
 }
 
@@ -154,7 +154,8 @@ TEST_F(ResultCharts, ShowTheWindowsOfAnSloThatHasThem) {
   EXPECT_TRUE(chart.bands.empty());
   EXPECT_EQ(summary_texts().filter("objective: 43").size(), 1);
   EXPECT_TRUE(summary_texts().contains("Downtime per SLO window"));
-  EXPECT_TRUE(summary_texts().contains("Error budget 43 min per 30 d"));
+  EXPECT_EQ(page().snapshot().key_figures()[1].verdicts.at(0).objective_text,
+            "Error budget 43 min per 30 d");
 }
 
 TEST_F(ResultCharts, HaveOneMeaningForEachTitleInBothLanguages) {

@@ -1,15 +1,12 @@
 // Tests that findings offer their remedies as controls, and never as commands or YAML.
 #include <string>
 
-#include <QContextMenuEvent>
 #include <QDialog>
-#include <QMenu>
 #include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
 #include "studies/simulation/estimate/period.hpp"
 #include "studies/simulation/run/simulate.hpp"
-#include "tests/gui/menu.hpp"
 #include "tests/gui/results/results_fixture.hpp"
 #include "tests/gui/run_settings.hpp"
 #include "tests/support/page_media.hpp"
@@ -33,82 +30,33 @@ class FindingRemedies : public ResultsTest {
   }
 };
 
-TEST_F(FindingRemedies, DoublingASinglePointOfFailureShowsTheEffectAndCanBeUndone) {
+TEST_F(FindingRemedies, TheFirstFixIsAppliedByKeyboardAndCanBeUndone) {
   const std::string yaml = one_server_yaml("server");
   simulate_text(yaml);
   const double nines_before = nines();
-  ASSERT_NE(button("double-it"), nullptr);
-  EXPECT_EQ(to_utf8(button("double-it")->text()), "Double it");
-  QWidget* widget = page().findChild<QWidget*>("summary");
-  for (int tabs = 0; tabs < 6 && widget != button("double-it"); ++tabs)
-    widget = widget->nextInFocusChain();
-  ASSERT_EQ(widget, button("double-it"));
-  QTest::keyClick(widget, Qt::Key_Space);
+  EXPECT_TRUE(contains_text(page(), "less downtime"));
+  ASSERT_NE(button("apply-fix"), nullptr);
+  QTest::keyClick(button("apply-fix"), Qt::Key_Space);
+  wait_until_idle();
   QTest::qWait(1);
   wait_until_idle();
   EXPECT_EQ(component_count(), 3U);
   EXPECT_GT(nines(), nines_before + 1.0);
-  EXPECT_EQ(summary_texts().filter("single point of failure").size(), 0);
-  EXPECT_TRUE(contains_text(page(), "Doubled server. Availability: from "));
-  click("undo-remedy");
+  document().undo_stack().undo();
+  wait_until_idle();
   EXPECT_EQ(document().text(), yaml);
   EXPECT_EQ(nines(), nines_before);
-  EXPECT_EQ(button("undo-remedy"), nullptr);
 }
 
-TEST_F(FindingRemedies, DoublingIsOfferedInTheTabTheContextMenuAndTheStructurePanel) {
-  simulate_text(one_server_yaml("server"), 64);
-  page().show_view(ResultsPage::View::spofs);
-  wait_until_idle();
-  click("double-it");
-  EXPECT_TRUE(contains_text(page(), "No single point of failure."));
-  click("undo-remedy");
-
-  auto* const view = page().findChild<QGraphicsView*>("result-drawing");
-  const QPoint at =
-      view->mapFromScene(page().result_diagram().diagram().find_component_item("server")->pos());
-  QContextMenuEvent right_click(QContextMenuEvent::Mouse, at, view->viewport()->mapToGlobal(at));
-  QApplication::sendEvent(view->viewport(), &right_click);
-  auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-  ASSERT_NE(menu, nullptr);
-  EXPECT_EQ(to_utf8(menu->actions().front()->text()), "Double server");
-  choose_in_menu(*menu, menu->actions().front());
-  wait_until_idle();
-  EXPECT_EQ(component_count(), 3U);
-  click("undo-remedy");
-
-  window().action("spof")->trigger();
-  wait_until_idle();
-  click("double-spof");
-  EXPECT_TRUE(window().structure_panel().analyses().at(0).spofs.empty());
-}
-
-TEST_F(FindingRemedies, DoublingIsNotOfferedForAFailoverPauseAStaleResultOrALesson) {
-  simulate_text(database_pair_yaml(""), 64);
-  EXPECT_EQ(button("double-it"), nullptr);
-  simulate_text(one_server_yaml("server"), 64);
+TEST_F(FindingRemedies, AFixCanBeComparedFirstAndIsNotOfferedInALesson) {
+  const std::string yaml = one_server_yaml("server");
+  simulate_text(yaml, 64);
   page().set_controls_visible(false);
-  EXPECT_TRUE(page().painted_summary().buttons().empty());
+  EXPECT_TRUE(page().painted_summary().buttons().size() <= 1 && button("apply-fix") == nullptr);
   page().set_controls_visible(true);
-  document().set_text_from_editor(one_server_yaml("host"));
-  EXPECT_EQ(button("double-it"), nullptr);
-  click("run-stale-again");
-  EXPECT_NE(button("double-it"), nullptr);
-}
-
-TEST_F(FindingRemedies, AMainCauseOfTwoFailuresOffersAnotherMember) {
-  simulate_text(R"(nines: 1
-components:
-  users: {kind: client}
-  web-[1..2]: {kind: node, failures: {crash: {mttf: 10d, mttr: 10h}}}
-groups: {web: {policy: active_active, members: web-*}}
-services: {site: {from: users, through: web}}
-)",
-                64);
-  const double nines_before = nines();
-  click("add-member");
-  EXPECT_EQ(component_count(), 4U);
-  EXPECT_GT(nines(), nines_before + 1.0);
+  click("compare-fix");
+  EXPECT_TRUE(contains_text(window(), "The downtime falls from"));
+  EXPECT_EQ(document().text(), yaml);
 }
 
 TEST_F(FindingRemedies, ARunShorterThanTheSloWindowOpensTheSettings) {
@@ -132,7 +80,7 @@ TEST_F(FindingRemedies, AnObjectiveAndAWriteRateAreEnteredBesideTheirFigures) {
     answer(value);
   }
   for (const char* objective : {"SLO 99.95 %", "RTO 5 min", "RPO 10 s"})
-    EXPECT_TRUE(summary_texts().contains(objective)) << objective;
+    EXPECT_TRUE(contains_text(page(), objective)) << objective;
   EXPECT_EQ(document().undo_stack().count(), 4);
 }
 

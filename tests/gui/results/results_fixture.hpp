@@ -51,8 +51,8 @@ class ResultsTest : public MainWindowTest {
   void simulate_text(const std::string& yaml, std::uint64_t runs = 256) {
     document().open_text_as_unmodified(QString::fromStdString(yaml), "design.yaml");
     ASSERT_TRUE(document().validated_topology()) << yaml;
-    window().show_page(Page::results);
     start_runs(page(), runs);
+    window().show_page(Page::results);
     wait_until_idle();
   }
 

@@ -105,8 +105,8 @@ TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
         summary_texts.filter("of requests succeed").isEmpty()
             ? first.at("nines").at("value").get<double>()
             : -std::log10(1.0 - first.at("request_availability").at("value").get<double>());
-    EXPECT_EQ(summary_texts.value(2),
-              headline_nines > 9.0 ? QString(">9") : QString::number(headline_nines, 'f', 2))
+    EXPECT_TRUE(summary_texts.contains(
+        headline_nines > 9.0 ? QString(">9") : QString::number(headline_nines, 'f', 2)))
         << name;
   }
 }
@@ -174,26 +174,14 @@ TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
 TEST_F(SimulationRun, ShowsStructuralAnalysisAndExactSolverResults) {
   MainWindow& w = window();
   w.open_library_topology("spof-moved");
-  w.action("spof")->trigger();
-  ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
-  ASSERT_EQ(w.structure_panel().analyses()[0].spofs.size(), 1u);
-  EXPECT_EQ(w.scene().find_component_item("lb")->mark().style, StatusMark::Style::down);
-  EXPECT_EQ(w.scene().find_component_item("web-1")->mark().style, StatusMark::Style::normal);
-  w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::cut_sets);
-  for (int row = 0; row < w.structure_panel().table()->rowCount(); ++row) {
-    w.structure_panel().table()->setCurrentCell(row, 0);
-    int highlighted = 0;
-    for (const auto& [name, item] : w.scene().component_items()) {
-      highlighted += item->mark().style == StatusMark::Style::down ? 1 : 0;
-    }
-    EXPECT_EQ(QString::number(highlighted), w.structure_panel().table()->item(row, 2)->text());
-  }
-  w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::importance);
-  EXPECT_EQ(w.scene().find_component_item("lb")->mark().style, StatusMark::Style::high_share);
-  // Editing the topology clears the structural analysis, which is now out of date.
+  w.results_page().show_view(ResultsPage::View::cut_sets);
+  w.show_page(Page::results);
+  const CutSetView& cut_sets = w.results_page().cut_sets();
+  ASSERT_TRUE(wait_for([&] { return cut_sets.result() != nullptr; }));
+  EXPECT_EQ(cut_sets.result()->services.at(0).spofs.size(), 1U);
   w.scene().select({"web-2"});
   w.canvas().remove_selected();
-  EXPECT_TRUE(w.structure_panel().analyses().empty());
+  EXPECT_EQ(cut_sets.result(), nullptr) << "it is out of date";
 
   w.open_library_topology("one-server");
   w.results_page().solve_markov_chain();
@@ -334,61 +322,6 @@ TEST_F(InteractivePlayback, PartitioningTwoRacksMarksLinksAsDown) {
   EXPECT_GE(cut_links, 1);
 }
 
-TEST_F(SimulationRun, ComparesTwoDesignsAndAllowsRenamingThem) {
-  MainWindow& w = window();
-  ComparePage& page = w.compare_page();
-  page.add_design_from_file(QString::fromStdString(library_topology_path("two-sites-synchronous")));
-  page.add_design_from_file(
-      QString::fromStdString(library_topology_path("two-sites-asynchronous")));
-  page.set_run_count(2'000);
-  page.start_comparison();
-  ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
-  EXPECT_EQ(page.comparison()->designs.size(), 2u);
-  EXPECT_GT(w.compare_page().findChild<QTableWidget*>("differences")->rowCount(), 3);
-  EXPECT_GE(page.charts().size(), 3u);
-  // The table lists each design with its nines, and a design can be renamed in its cell.
-  auto* designs = page.findChild<QTableWidget*>("designs");
-  for (int row : {0, 1}) EXPECT_GT(designs->item(row, 1)->text().toDouble(), 2.0);
-  designs->item(1, 0)->setText("cheap");
-  EXPECT_EQ(page.comparison()->designs[1].name, "cheap");
-  EXPECT_EQ(page.findChild<QTableWidget*>("differences")->item(0, 0)->text(), "cheap");
-  designs->item(0, 0)->setText("cheap");  // rejected, because the name is already in use
-  EXPECT_NE(designs->item(0, 0)->text(), "cheap");
-}
-
-TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
-  const auto design = [&](const QString& name, const char* service, const char* price) {
-    QString path = path_in_home(name + ".yaml");
-    write_file_bytes(path, QStringLiteral("nines: 1\ncomponents:\n  users: {kind: client}\n"
-                                          "  n: {kind: node, cost: {run: %2}, "
-                                          "failures: {f: {mttf: 30d, mttr: 1h}}}\n"
-                                          "groups: {g: {policy: active_active, members: n}}\n"
-                                          "services: {%1: {from: users, through: g}}\n")
-                               .arg(service, price)
-                               .toUtf8());
-    return path;
-  };
-  ComparePage& page = window().compare_page();
-  page.add_design_from_file(design("a", "shop", "100 EUR/month"));
-  page.add_design_from_file(design("b", "store", "200 EUR/month"));
-  page.set_run_count(1'280);
-  page.start_comparison();
-  ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
-  EXPECT_TRUE(contains_text(page, "b has no service named shop"));
-  auto* designs = page.findChild<QTableWidget*>("designs");
-  EXPECT_EQ(designs->item(0, 2)->text().toStdString(), "1,200 EUR");
-  EXPECT_EQ(designs->item(1, 2)->text().toStdString(), "2,400 EUR");
-  page.clear();
-  QString status;
-  QObject::connect(&page, &ComparePage::status_message, &page,
-                   [&](const QString& text) { status = text; });
-  page.add_design_from_file(design("c", "shop", "100 EUR/month"));
-  page.add_design_from_file(design("d", "shop", "100 USD/month"));
-  page.start_comparison();
-  EXPECT_FALSE(page.is_running());
-  EXPECT_TRUE(status.contains("same currency")) << status.toStdString();
-}
-
 /// Like the command line, the results page warns that the confidence interval is too narrow. The
 /// outage duration chart must have a labelled axis even with a single outage.
 TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
@@ -400,6 +333,7 @@ TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
       "faults: [{at: 100d, component: n, for: 10min}]\n",
       {}, "one.yaml");
   start_runs(w.results_page(), 1);
+  w.show_page(Page::results);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "the confidence interval may be too narrow"));

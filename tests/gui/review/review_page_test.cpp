@@ -197,12 +197,13 @@ TEST_F(ConfigurationImport, ARunningImportYieldsToWhatTheUserDoesMeanwhile) {
 }
 
 TEST_F(ConfigurationImport, ResultsOfferNoSecondCopyOfAnImportedPod) {
-  const report::Remedy remedy{report::Remedy::Kind::double_element, "orders-1"};
   open_and_wait(write("shop.yaml", sample_manifests()));
-  Remedies& remedies = window().results_page().remedies();
-  EXPECT_FALSE(remedies.button_for(remedy));
+  FixFinder& fixes = window().workspace().fix_finder;
+  fixes.start();
+  EXPECT_FALSE(fixes.is_running());
   document().open_text_as_unmodified(to_qstring(document().text()), "by-hand.yaml");
-  EXPECT_TRUE(remedies.button_for(remedy));
+  fixes.start();
+  EXPECT_TRUE(fixes.is_running());
 }
 
 TEST_F(ConfigurationImport, NamesFieldsInPlaceOfCommandLineFlags) {

@@ -103,6 +103,27 @@ TEST_F(StudiesInGui, AStoppedAndResumedSweepEqualsTheCommandLineRunOfItsFile) {
   EXPECT_TRUE(design_contains("lag: 16s")) << document().text();
 }
 
+TEST_F(StudiesInGui, ANewStudyTakesThreeActionsAndAnswersInASentence) {
+  // Each server is down 1 % of the time, so two miss the objective and three meet it.
+  document().open_text_as_unmodified(R"(nines: 1
+components: {"web-[1..2]": {mttf: 990h, mttr: 10h}}
+groups: {web: {policy: active_active, members: web-*}}
+services: {shop: {through: web}}
+objectives: {availability: 99.999 %}
+)",
+                                     "shop.yaml");
+  window().show_page(Page::studies);
+  click("study-new");
+  type("list-search", "number of web");
+  QTest::keyClick(&visible("vary-to"), Qt::Key_Return);
+  QTest::qWait(1);
+  wait_until_idle();
+  EXPECT_EQ(page().shown_chart().points.size(), 5U);
+  const QString answer = visible<QLabel>("study-answer").text();
+  EXPECT_TRUE(answer.startsWith("The objectives are met if number of web is 3 or more."))
+      << to_utf8(answer);
+}
+
 TEST_F(StudiesInGui, AFailureRateOfAGroupIsEditedAndVariedForAllMembers) {
   open_lagging_pair();
   window().scene().select({"db"});

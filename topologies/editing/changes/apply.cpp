@@ -14,6 +14,7 @@
 #include "topologies/editing/operations/compound_edits.hpp"
 #include "topologies/editing/operations/editable_document.hpp"
 #include "topologies/editing/operations/element_entries.hpp"
+#include "topologies/editing/operations/hosting_edits.hpp"
 #include "topologies/editing/operations/redundancy.hpp"
 #include "topologies/editing/operations/topology_edits.hpp"
 #include "topologies/editing/range_edits.hpp"
@@ -86,15 +87,10 @@ class ChangeGenerator::Editor {
         return duplicate(target, value);
       case ChangeStep::Kind::give_up:
         return give_up(target);
-      case ChangeStep::Kind::set_value:
+      case ChangeStep::Kind::share_hosts:
         break;
     }
-    const KeyPathMatches found =
-        find_document_paths(edit_.root(), target, UndeclaredNamePolicy::allow);
-    return !found.paths.empty() && std::ranges::all_of(found.paths, [&](const DocumentPath& path) {
-      if (step.value.empty()) return edit_.find(path.keys) == nullptr || edit_.erase(path.keys);
-      return set_uncited_value(edit_, path.keys, step.value);
-    });
+    return restart_guests_elsewhere(edit_, target);
   }
 
   /// Returns a design without a topology. It has errors if a step has led to an invalid design.

@@ -87,7 +87,7 @@ void add_differing_keys(const std::string& path, const YamlValue* from, const Ya
 std::vector<Message> describe_steps(const Topology& from, const Topology& to) {
   std::vector<Message> steps;
   std::map<std::string, std::vector<std::string>> added, moved, retyped;
-  std::vector<std::string> links, removed;
+  std::vector<std::string> links, removed, freed;
   for (const TopologyComponent& c : to.components) {
     const TopologyComponent* const old = find_component(from, c.name);
     if (old == nullptr && c.has_network_role(NetworkRole::domain))
@@ -97,6 +97,8 @@ std::vector<Message> describe_steps(const Topology& from, const Topology& to) {
     const std::string home = home_domain(to, c);
     if (old == nullptr || home_domain(from, *old) != home)
       (old == nullptr ? added : moved)[home].push_back(c.name);
+    if (old != nullptr && old->candidate_hosts.size() == 1 && c.candidate_hosts.size() > 1)
+      freed.push_back(c.name);
     if (old != nullptr && old->spec->type.text != c.spec->type.text)
       retyped[c.spec->type.text].push_back(c.name);
   }
@@ -111,6 +113,8 @@ std::vector<Message> describe_steps(const Topology& from, const Topology& to) {
   }
   for (const auto& [domain, names] : moved)
     steps.push_back({"move {} to {}", names_as_ranges(names), domain});
+  if (!freed.empty() && added.empty())
+    steps.push_back({"let {} restart on another host", names_as_ranges(freed)});
   describe_group_steps(from, to, steps);
   for (const TopologyComponent& c : from.components) {
     if (c.is_network_node() && find_component(to, c.name) == nullptr) removed.push_back(c.name);

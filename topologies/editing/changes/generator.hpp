@@ -1,6 +1,6 @@
 // Generates the changes that a buyer can make to a design, and applies them.
 //
-// Start here. `nines plan`, `nines review` and the GUI's remedies take their changes from this
+// Start here. `nines plan` and `nines review` take their changes from this
 // folder. differences.hpp words what a change did.
 #pragma once
 
@@ -27,7 +27,7 @@ struct ChangeStep {
     add_backup,   ///< of the group `target`, outside all domains
     duplicate,    ///< `target`, as `make_redundant` does; the copy has the type `value`, if any
     give_up,      ///< the entry with the key path `target`, and all that cannot work without it
-    set_value,    ///< at the key path `target`; an empty `value` erases the key
+    share_hosts,  ///< lets the guests that only `target` may run restart on the other hosts
   };
   Kind kind = Kind::add;
   std::string target;

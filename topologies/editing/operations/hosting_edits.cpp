@@ -165,6 +165,40 @@ bool run_on_hosts(EditableDocument& edit, const ElementNames& guests, const Elem
   return machines.size() == 1 || spread_over_hosts(edit, guests);
 }
 
+std::vector<std::size_t> other_hosts_for(const Topology& topology, const TopologyComponent& guest) {
+  const std::string stem =
+      name_without_numbering(topology.components[guest.candidate_hosts.front()].name);
+  std::vector<std::size_t> hosts;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    if (name_without_numbering(topology.components[c].name) == stem && is_host(topology, c) &&
+        !contains(guest.candidate_hosts, c))
+      hosts.push_back(c);
+  }
+  return hosts;
+}
+
+bool restart_guests_elsewhere(EditableDocument& edit, const std::string& host) {
+  const Topology topology = parse_topology(edit);
+  bool is_changed = false;
+  for (const TopologyComponent& guest : topology.components) {
+    if (names_of(topology, guest.candidate_hosts) != ElementNames{host} ||
+        guest.spec->runs_on->moves.is(false) || other_hosts_for(topology, guest).empty())
+      continue;
+    ElementNames hosts{host};
+    append(hosts, names_of(topology, other_hosts_for(topology, guest)));
+    const auto path_of = [&](const char* key) {
+      return KeyPath{"components", guest.name, "runs_on", key};
+    };
+    if (!split_from_name_range(edit, guest.name) || !edit.set(path_of("hosts"), yaml_list(hosts)) ||
+        (!guest.is_fleet() && !edit.set(path_of("first_host"), yaml_scalar(host, true))) ||
+        (!guest.spec->runs_on->evicted_after.is_explicit() &&
+         !set_round_estimate(edit, path_of("evicted_after"), "2min")))
+      return false;
+    is_changed = true;
+  }
+  return is_changed;
+}
+
 bool make_physical(EditableDocument& edit, const TopologyComponent& guest) {
   const YamlValue* const entry = edit.find({"components", guest.name});
   if (entry == nullptr || !guest.has_network_role(NetworkRole::end_point) || guest.is_fleet() ||

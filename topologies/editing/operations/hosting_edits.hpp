@@ -14,6 +14,13 @@ std::vector<std::size_t> cluster_of(const Topology& topology, std::size_t host);
 /// Makes `guests` virtual machines on `hosts`. They lose their links, racks and hardware failures,
 /// which are now those of the hosts. One guest starts on the first host; several are spread.
 bool run_on_hosts(EditableDocument& edit, const ElementNames& guests, const ElementNames& hosts);
+/// Returns the other hosts that `guest` could run on: those that have guests, and are like one of
+/// its own by name.
+std::vector<std::size_t> other_hosts_for(const Topology& topology, const TopologyComponent& guest);
+
+/// Lets the guests that may run only on `host` restart on the other hosts. False if there are none.
+bool restart_guests_elsewhere(EditableDocument& edit, const std::string& host);
+
 /// Gives a former guest the hardware failures of a server, unless it has some, or has a type.
 bool make_physical(EditableDocument& edit, const TopologyComponent& guest);
 /// Sets `first_host` so that members of a group start on different hosts, the emptiest first.

@@ -40,29 +40,6 @@ KeyPath path_of_exclusive_price(const EditableDocument& edit, const Topology& to
   return !path.empty() && path.back() == key ? path : KeyPath{};
 }
 
-/// Groups `components` by the YAML entry that declares them.
-std::vector<PricedItem> group_by_yaml_entry(const YamlValue& root,
-                                            const std::vector<std::string>& components) {
-  std::vector<PricedItem> items;
-  std::map<KeyPath, std::size_t> item_by_entry;
-  for (const std::string& name : components) {
-    const std::optional<YamlEntryLocation> location = locate_entry(root, name);
-    if (!location) continue;
-    const auto [it, is_new] =
-        item_by_entry.try_emplace({location->section, location->key}, items.size());
-    if (is_new) items.push_back({location->key});
-    items[it->second].components.push_back(name);
-  }
-  for (PricedItem& item : items) {
-    const std::size_t range = item.name.find('[');
-    if (range == std::string::npos) continue;
-    item.name = item.components.size() == 1
-                    ? item.components.front()
-                    : item.components.front() + " – " + item.components.back();
-  }
-  return items;
-}
-
 }  // namespace
 
 std::string price_of(const Topology& topology, const std::string& component,
@@ -164,32 +141,6 @@ bool set_currency(EditableDocument& edit, const std::string& currency) {
       text.replace(at, currency.size(), currency);
   }
   return true;
-}
-
-std::vector<PricedItem> list_priced_items(const Topology& topology, const YamlValue& root) {
-  std::vector<PricedItem> items;
-  std::set<std::size_t> listed;
-  for (const TopologyGroup& group : topology.groups) {
-    PricedItem item{group.declared_name()};
-    for (const ComponentOrGroupRef member : group.members_across_shards()) {
-      if (!member.is_group && listed.insert(member.index).second)
-        item.components.push_back(topology.components[member.index].name);
-    }
-    if (item.components.empty()) continue;
-    item.parts = group_by_yaml_entry(root, item.components);
-    if (item.parts.size() == 1) item.parts.clear();
-    items.push_back(std::move(item));
-  }
-  std::vector<std::string> others;
-  for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const TopologyComponent& component = topology.components[c];
-    const bool is_free_link =
-        component.has_network_role(NetworkRole::link) && !component.source->has("cost");
-    if (!listed.contains(c) && !is_free_link && !component.has_network_role(NetworkRole::client))
-      others.push_back(component.name);
-  }
-  append(items, group_by_yaml_entry(root, others));
-  return items;
 }
 
 }  // namespace nines

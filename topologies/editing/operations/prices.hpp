@@ -30,14 +30,4 @@ bool set_price(EditableDocument& edit, const std::vector<std::string>& component
 /// Relabels every price with `currency`. The amounts are not converted.
 bool set_currency(EditableDocument& edit, const std::string& currency);
 
-/// Components that are priced together: the members of a group, or those of one YAML entry.
-struct PricedItem {
-  std::string name;
-  std::vector<std::string> components = {};
-  /// For a group that several entries declare, one item for each entry; otherwise empty.
-  std::vector<PricedItem> parts = {};
-};
-/// Returns the groups, then the other components and domains. Links are listed only if priced.
-std::vector<PricedItem> list_priced_items(const Topology& topology, const YamlValue& root);
-
 }  // namespace nines

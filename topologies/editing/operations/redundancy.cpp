@@ -9,6 +9,7 @@
 #include "topologies/editing/operations/cabling.hpp"
 #include "topologies/editing/operations/compound_edits.hpp"
 #include "topologies/editing/operations/default_settings.hpp"
+#include "topologies/editing/operations/hosting_edits.hpp"
 #include "topologies/editing/operations/reference_edits.hpp"
 #include "topologies/editing/operations/replication_edits.hpp"
 #include "topologies/language/names.hpp"
@@ -92,11 +93,23 @@ bool offer_clone_as_host(EditableDocument& edit, const std::string& original,
 /// Starts the guest `clone` on the host that has the fewest other guests.
 bool start_on_emptiest_host(EditableDocument& edit, const Topology& before,
                             const TopologyComponent& original, const std::string& clone) {
-  if (original.candidate_hosts.size() < 2) return true;
+  if (original.candidate_hosts.empty()) return true;
   std::map<std::size_t, int> guest_counts;
   for (const TopologyComponent& guest : before.components) {
     if (!guest.candidate_hosts.empty())
       ++guest_counts[guest.candidate_hosts[guest.initial_host_index]];
+  }
+  if (original.candidate_hosts.size() == 1) {
+    const std::vector<std::size_t> others = other_hosts_for(before, original);
+    // The clone of a whole domain has got a host of its own.
+    const YamlValue* const own = edit.find({"components", clone, "runs_on", "hosts"});
+    if (others.empty() || own == nullptr ||
+        !contains_name(*own, before.components[original.candidate_hosts.front()].name))
+      return true;
+    const std::size_t host =
+        std::ranges::min(others, {}, [&](std::size_t h) { return guest_counts[h]; });
+    edit.erase({"components", clone, "runs_on", "first_host"});
+    return edit.set({"components", clone, "runs_on", "hosts"}, yaml_list(names_of(before, {host})));
   }
   ++guest_counts[original.candidate_hosts[original.initial_host_index]];  // prefer any other host
   const std::size_t host = std::ranges::min(original.candidate_hosts, {},
@@ -186,7 +199,7 @@ std::string make_redundant(EditableDocument& edit, const std::string& name,
     std::string first_clone;
     for (int count = 0; count < max_clones; ++count) {
       const std::string clone = add_working_clone(trial, name, pair_policy);
-      if (clone.empty()) break;
+      if (clone.empty() || !mirror_storage(trial, name, clone)) break;
       if (count == 0) first_clone = clone;
       LoadResult after = trial.load_tree(data_files);
       // The members of a new pair must reach each other.

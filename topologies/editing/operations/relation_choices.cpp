@@ -32,7 +32,10 @@ class ChoiceList {
     if (is_cable_end(from) && is_cable_end(to)) add({cable, from, to});
     if (source != target && serves_requests(to)) {
       const bool is_client = all_are(from, NetworkRole::client);
-      if (is_client || is_step(source)) add({calls, source, target});
+      if (is_client && has_service(from) && !is_step(target) && target.size() == 1)
+        add({needs, source, target});
+      if (is_client || is_step(source))
+        add({is_client && has_service(from) ? serves : calls, source, target});
       if (serves_requests(from) && is_step(target) && !is_step(source))
         add({precedes, source, target});
     }
@@ -170,6 +173,10 @@ class ChoiceList {
   }
   bool is_step(const ElementNames& names) const { return contains(steps_, names.front()); }
 
+  bool has_service(const ElementNames& client) const {
+    return contains(clients(), components_of(topology_, client));
+  }
+
   std::vector<ComponentIndices> clients() const {
     std::vector<ComponentIndices> found;
     for (const TopologyService& service : topology_.services) {
@@ -271,20 +278,50 @@ class ChoiceList {
     }
   }
 
+  /// Adds the likeliest place first. Only its name tells DNS or a CDN from any other server.
   void add_places_in_services(const ElementNames& unit) {
     const ComponentIndices parts = components_of(topology_, unit);
-    for (const std::string& step : steps_) {
-      const auto is_of_same_kind = [&](std::size_t c) {
-        return topology_.components[c].kind == topology_.components[parts.front()].kind;
-      };
+    const ComponentKind* const kind = topology_.components[parts.front()].kind;
+    const std::string stem = name_without_numbering(unit.front());
+    const auto is_of_same_kind = [&](std::size_t c) {
+      return topology_.components[c].kind == kind;
+    };
+    const auto add_as_need_of_users = [&] {
+      for (const ComponentIndices& client : clients()) add({needs, named(client), unit});
+    };
+    if (stem == "dns") add_as_need_of_users();
+    if (stem == "cdn" && !steps_.empty()) add({precedes, unit, {steps_.front()}});
+    const ElementNames steps = steps_with_applications_first();
+    for (const std::string& step : steps) {
+      if (is_storage(unit)) break;
+      if (kind != nullptr && kind->schema.name == "load_balancer") add({precedes, unit, {step}});
+      // A new server is more often one more of the same than another tier.
+      if (leaves(unit) == unit && stem == "node" && all_satisfy({step}, is_of_same_kind))
+        add({joins, unit, {step}});
+      add({calls, {step}, unit});
+      if (&step == steps.data()) add_as_need_of_users();
+    }
+    for (const std::string& step : steps) {
       if (leaves(unit) == unit && all_satisfy({step}, is_of_same_kind)) add({joins, unit, {step}});
+      if (!is_storage(unit)) add({precedes, unit, {step}});
+      add({needs, {step}, unit});
     }
-    if (!steps_.empty() && !is_storage(unit)) add({precedes, unit, {steps_.front()}});
-    for (const std::string& step : steps_) {
-      if (!is_storage(unit)) add({calls, {step}, unit});
-    }
-    for (const ComponentIndices& client : clients()) add({calls, named(client), unit});
-    for (const std::string& step : steps_) add({needs, {step}, unit});
+    for (const ComponentIndices& client : clients()) add({serves, named(client), unit});
+  }
+
+  /// Balancers, CDNs and data stores rarely call anything new.
+  ElementNames steps_with_applications_first() const {
+    ElementNames steps = steps_;
+    std::ranges::stable_partition(steps, [&](const std::string& step) {
+      const TopologyGroup& group =
+          *std::ranges::find(topology_.groups, step, &TopologyGroup::declared_name);
+      return group.policy != nullptr && !group.policy->stores_data && !step.starts_with("cdn") &&
+             all_satisfy({step}, [&](std::size_t c) {
+               const ComponentKind* const kind = topology_.components[c].kind;
+               return kind != nullptr && kind->schema.name == "node";
+             });
+    });
+    return steps;
   }
 
   void add_places_for_devices(const ElementNames& devices) {
@@ -374,7 +411,8 @@ RelationChoices list_relations_from(const Topology& topology, const ElementNames
   for (const std::string& target : targets) {
     if (!contains(element, target)) choices.add_relations_between(element, {target});
     for (const RelationEdit& choice : choices.take()) {
-      const bool is_call = choice.kind == RelationEdit::Kind::precedes;
+      const bool is_call =
+          choice.kind == RelationEdit::Kind::precedes || choice.kind == RelationEdit::Kind::serves;
       if ((is_call ? RelationEdit::Kind::calls : choice.kind) == kind) add_unique(of_kind, choice);
     }
   }

@@ -27,7 +27,24 @@ std::string as_request_step(EditableDocument& edit, const ElementNames& elements
 
 enum class StepPlace : unsigned char { before, after };
 
-/// Puts `step` beside `anchor` in each path that has `anchor` but not `step`.
+/// Lets the step before `index` call `group` as well as all that it calls now.
+bool call_in_parallel(EditableDocument& edit, const std::string& service, std::size_t index,
+                      const std::string& group) {
+  ElementNames steps = request_steps_as_written(edit, service);
+  const ElementNames rest(steps.begin() + static_cast<std::ptrdiff_t>(index), steps.end());
+  const YamlValue* const all =
+      edit.find({"services", service, "through"})->items[index].find("all");
+  std::string called = rest.size() == 1 ? rest.front() : "[" + join(rest, ", ") + "]";
+  if (all != nullptr && rest.size() == 1) {
+    if (contains_name(*all, group)) return true;
+    called = join(all->items, ", ", [](const YamlValue& item) { return to_flow_yaml(item); });
+  }
+  steps.resize(index);
+  steps.push_back(fmt::format("{{all: [{}, {}]}}", called, yaml_scalar(group, true)));
+  return edit.set({"services", service, "through"}, "[" + join(steps, ", ") + "]");
+}
+
+/// Puts `step` before `anchor`, or among what that calls, in each path that has only `anchor`.
 bool add_step_beside(EditableDocument& edit, const std::string& step, StepPlace place,
                      const std::string& anchor) {
   for (const TopologyService& service : parse_topology(edit).services) {
@@ -35,6 +52,11 @@ bool add_step_beside(EditableDocument& edit, const std::string& step, StepPlace 
     const auto at = std::ranges::find(steps, yaml_scalar(anchor, true));
     if (at == steps.end() || contains(steps, yaml_scalar(step, true))) continue;
     const auto index = at - steps.begin() + (place == StepPlace::after ? 1 : 0);
+    if (place == StepPlace::after && at + 1 != steps.end()) {
+      if (!call_in_parallel(edit, service.name, static_cast<std::size_t>(index), step))
+        return false;
+      continue;
+    }
     if (!insert_request_step(edit, service.name, static_cast<std::size_t>(index), step))
       return false;
   }
@@ -144,6 +166,7 @@ bool add_relation_alone(EditableDocument& edit, const Topology& topology,
     case RelationEdit::Kind::cable:
       return add_cables(edit, topology, leaves(relation.from), leaves(relation.to));
     case RelationEdit::Kind::calls:
+    case RelationEdit::Kind::serves:
     case RelationEdit::Kind::precedes:
       return add_call(edit, relation);
     case RelationEdit::Kind::needs:

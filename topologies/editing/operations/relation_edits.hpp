@@ -12,7 +12,8 @@ namespace nines {
 struct RelationEdit {
   enum class Kind : unsigned char {
     cable,
-    calls,     ///< `to` becomes the next step of requests; from a client, in a new service
+    calls,     ///< `to` becomes a next step of requests, beside any other; from a client, the first
+    serves,    ///< the client `from`, which has a service, gets another one that calls `to`
     precedes,  ///< `from` becomes the step before `to`
     needs,
     runs_on,  ///< `to` are the hosts

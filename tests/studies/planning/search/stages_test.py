@@ -107,6 +107,14 @@ class Stages(Purchases):
         text = self.nines("plan", self.write_document(document), "--no-rare-events").stdout
         self.assertRegex(text, r"^Order nothing\. That lasts all")
 
+    def test_compare_sees_a_stage_that_is_too_small(self):
+        self.nines("plan", "web-tier", "-o", "enough.yaml", "--no-rare-events")
+        text = (self.folder / "enough.yaml").read_text(encoding="utf-8")
+        late = self.write(text.replace("[1..6]", "[1..3]").replace("[7..8]", "[4..8]"))
+        printed = self.nines("compare", "enough.yaml", late, "--runs=1280").stdout
+        self.assertRegex(printed, r"is down [\d.]+ h a year in\s+months 0 to 19")
+        self.assertIn("MISSED: availability in months 0 to 19", printed)
+
     def test_a_budget_limits_the_first_order(self):
         self.assertEqual(first_order(self.plan(self.starter(
             "web-tier", ("70 %}", "70 %, budget: 70000 USD}")))), {"large": 6})

@@ -84,15 +84,5 @@ TEST(Prices, ChangingTheCurrencyRelabelsAllPricesAndNothingElse) {
   EXPECT_EQ(edit.text().value().rfind("USD"), edit.text().value().find("USD shop"));
 }
 
-TEST(Prices, ItemsAreTheGroupsAndThenTheOtherEntries) {
-  const EditableDocument edit(kShop);
-  EXPECT_EQ(join(list_priced_items(parse_topology(edit), edit.root()), "; ",
-                 [](const PricedItem& item) {
-                   return item.name + " " + std::to_string(item.components.size()) + " " +
-                          std::to_string(item.parts.size());
-                 }),
-            "web 3 0; db 2 2; rack 1 0; cache 1 0");
-}
-
 }  // namespace
 }  // namespace nines::test::prices_test

@@ -1,0 +1,2 @@
+components:
+  cache: {kind: node, part: managed-cache}
