@@ -27,7 +27,8 @@ struct StoredResults {
   StoreShard shard = {};
   std::string other_release = {};     ///< the version that simulated them, if not of this release
   std::vector<Status> statuses = {};  ///< by design
-  /// Without causes, request classes and shards, which would be thousands.
+  /// Without causes, request classes and shards, which would be thousands. `objectives_met` is 1
+  /// if a design is shown to meet all of its objectives.
   std::map<Measure, Column> columns = {};
 
   const Study& study() const { return *loaded->study; }

@@ -13,7 +13,7 @@ namespace nines::report {
 struct Fix {
   CandidateChange change;
   ReviewedVariant variant;
-  std::string service = {};  ///< the one that gains the most
+  std::string service = {};  ///< the service with the largest saving
   Estimate saved_s = {};     ///< of its yearly downtime
   /// The most downtime that it adds to a service in a year; nullopt if it adds none measurably.
   std::optional<Estimate> added_s = {};

@@ -13,7 +13,7 @@ struct RelationEdit {
   enum class Kind : unsigned char {
     cable,
     calls,     ///< `to` becomes a next step of requests, beside any other; from a client, the first
-    serves,    ///< the client `from`, which has a service, gets another one that calls `to`
+    serves,    ///< adds a second service, from the client `from` to `to`
     precedes,  ///< `from` becomes the step before `to`
     needs,
     runs_on,  ///< `to` are the hosts
