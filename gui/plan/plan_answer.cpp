@@ -169,6 +169,9 @@ report::Table candidates_table(const PurchaseAnalysis& purchase) {
 PlanAnswerView::PlanAnswerView(Planner& planner) : PaintedPageView("plan"), planner_(planner) {}
 
 void PlanAnswerView::show_answer(const QString& caveat) {
+  const bool stays_veiled = planner_.is_outdated() && caveat == caveat_ && answer_.design &&
+                            answer_.design == planner_.answer().design;
+  if (stays_veiled) return;
   answer_ = planner_.answer();
   caveat_ = caveat;
   if (!caveat.isEmpty()) previewed_pick_.reset();
@@ -222,6 +225,7 @@ void PlanAnswerView::lay_out(PaintedPage& page) {
   double y = page.add_text(title, {fits ? FontSize::headline : FontSize::heading}, {}, page.width())
                  .bottom() +
              kSpacing;
+  const double title_bottom = y;
   if (design) y = add_verdicts(page, y) + kSpacing;
   y = add_notice(page, y);
   const double top = y;
@@ -239,6 +243,7 @@ void PlanAnswerView::lay_out(PaintedPage& page) {
   if (caveat_.isEmpty()) return;
   QColor veil = page.theme().panel_background;
   veil.setAlphaF(0.55F);
+  page.add_filled_rect({0, 0, page.width(), title_bottom}, veil);
   page.add_filled_rect({0, top, page.width(), page.height() - top}, veil);
 }
 
@@ -306,7 +311,7 @@ double PlanAnswerView::add_notice(PaintedPage& page, double y) {
                          }});
     };
     offer(Planning::tr("Raise the budget to %1"), "raise-budget", "objectives.budget",
-          money_in(*answer_.design->topology, *changes->least_budget));
+          money_in(*answer_.design->topology, changes->least_budget));
     if (changes->least_utilisation) {
       offer(Planning::tr("Allow %1 full"), "allow-fuller", "objectives.utilisation",
             format_whole_percent(*changes->least_utilisation));
@@ -380,13 +385,15 @@ double PlanAnswerView::add_cards(PaintedPage& page, double y) {
       at = {0, bottom + 26};
     page.add_text(to_qstring(subject).remove(QRegularExpression("-?\\[.*\\]")), kPlanTitleStyle,
                   at - QPointF(0, 26), page.width());
+    const double first_y = at.y();
     for (const OrderMargins::Alternative& alternative : cards) {
       if (at.x() + kCard.width() > page.width()) at = {0, bottom};
       add_card(page, alternative, {at, kCard});
       at.rx() += kCard.width() + kSpacing;
       bottom = at.y() + kCard.height() + kSpacing;
     }
-    at.rx() += kSpacing;
+    // Beside a second line of cards, there is no room for a title.
+    at.rx() += at.y() > first_y ? page.width() : kSpacing;
   }
   return bottom;
 }

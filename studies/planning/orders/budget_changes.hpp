@@ -9,7 +9,7 @@
 namespace nines {
 
 struct BudgetChanges {
-  std::optional<double> least_budget = {};  ///< with which an order keeps all other rules
+  double least_budget = 0.0;  ///< with which an order keeps all other rules
   /// The lowest limit on the fill, in whole percent, with which an order is within the budget.
   std::optional<double> least_utilisation = {};
   /// The orders with that limit, or else with that budget. The design has the rules of the file.

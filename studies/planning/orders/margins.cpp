@@ -64,7 +64,8 @@ struct TotalAtPrice {
   double slope = 0.0;  ///< by the price
 };
 
-TotalAtPrice cheapest_at_price(const OrderPlans& plans, const Offering::Pick& quote, double price) {
+TotalAtPrice cheapest_at_price(const OrderPlans& plans, const Offering::Pick& quote, double price,
+                               const Workers& workers) {
   TotalAtPrice best;
   for (const OrderPlan* const plan : plans) {
     const StockModel& model = *plan->offering->model;
@@ -72,7 +73,7 @@ TotalAtPrice cheapest_at_price(const OrderPlans& plans, const Offering::Pick& qu
     OrderLimits limits = plan->limits;
     limits.other_price = {range, price};
     limits.max_total = best.total;
-    const std::optional<Orders> orders = find_cheapest_orders(model, limits);
+    const std::optional<Orders> orders = find_cheapest_orders(model, limits, workers.interrupted);
     if (!orders) continue;
     best = {orders->total};
     FixedCost item = cost_of_component(model.sample(), model.offers()[range].samples.front());
@@ -92,7 +93,7 @@ TotalAtPrice cheapest_at_price(const OrderPlans& plans, const Offering::Pick& qu
 /// cost is concave in the price, so Newton's method ends in a few steps. Only a budget makes it
 /// jump, and then the interval is halved.
 std::optional<double> break_even_price(const OrderPlans& plans, const Offering::Pick& quote,
-                                       double total) {
+                                       double total, const Workers& workers) {
   constexpr int kMaxSteps = 40;
   const StockModel& model = *plans.front()->offering->model;
   const StockModel::Offer& offer = model.offers()[*range_of(*plans.front()->offering, quote)];
@@ -100,13 +101,13 @@ std::optional<double> break_even_price(const OrderPlans& plans, const Offering::
   double low = 0.0;
   double high = HUGE_VAL;
   for (int step = 0; step < kMaxSteps && price > 0 && high - low > 1e-5 * low; ++step) {
-    const TotalAtPrice at = cheapest_at_price(plans, quote, price);
+    const TotalAtPrice at = cheapest_at_price(plans, quote, price, workers);
     const double spare = total - at.total;
     (spare > -kSameTotal ? low : high) = price;
     if (std::fabs(spare) < kSameTotal) break;
     if (at.slope == 0 && spare > 0) return std::nullopt;
     const double next = at.slope > 0 ? price + spare / at.slope : low;
-    if (next <= 0 && at.slope > 0 && cheapest_at_price(plans, quote, 0.0).total > total)
+    if (next <= 0 && at.slope > 0 && cheapest_at_price(plans, quote, 0.0, workers).total > total)
       return std::nullopt;
     price = next > low && next < high ? next : (low + high) / 2;
   }
@@ -171,20 +172,21 @@ int last_step_that(int limit, const std::function<bool(int)>& holds) {
 class DemandTrials {
  public:
   /// The first of `plans` is the chosen one.
-  DemandTrials(const OrderLadder& ladder, const OrderPlans& plans, KeyPath path)
-      : ladder_(ladder), plans_(plans), path_(std::move(path)) {}
+  DemandTrials(const OrderLadder& ladder, const OrderPlans& plans, KeyPath path,
+               const Workers& workers)
+      : ladder_(ladder), plans_(plans), path_(std::move(path)), interrupted_(workers.interrupted) {}
 
   bool keeps_first_order(const std::string& value) const {
     const OrderPlan& chosen = *plans_.front();
     const Offering own = with_value(chosen, value);
     const std::optional<Orders> orders =
-        own.model ? find_cheapest_orders(*own.model, chosen.limits) : std::nullopt;
+        own.model ? find_cheapest_orders(*own.model, chosen.limits, interrupted_) : std::nullopt;
     if (!orders || first_order_of(*orders) != first_order_of(chosen.orders)) return false;
     return std::ranges::none_of(plans_ | std::views::drop(1), [&](const OrderPlan* rival) {
       const Offering other = with_value(*rival, value);
       OrderLimits limits = rival->limits;
       limits.max_total = orders->total - 0.02;
-      return other.model && find_cheapest_orders(*other.model, limits);
+      return other.model && find_cheapest_orders(*other.model, limits, interrupted_);
     });
   }
 
@@ -212,15 +214,16 @@ class DemandTrials {
   const OrderLadder& ladder_;
   const OrderPlans& plans_;
   KeyPath path_;
+  const std::atomic<bool>* interrupted_;
 };
 
 using MarginTasks = std::vector<std::function<void()>>;
 
 void add_demand_tasks(const OrderLadder& ladder, const OrderPlans& close,
-                      OrderMargins::Demand& demand, MarginTasks& tasks) {
+                      OrderMargins::Demand& demand, const Workers& workers, MarginTasks& tasks) {
   const std::optional<SteppedValue> value = as_stepped_value(demand);
   if (!value) return;
-  const DemandTrials trials(ladder, close, demand.path);
+  const DemandTrials trials(ladder, close, demand.path, workers);
   const auto add = [&](std::string& margin, int direction, int limit,
                        bool (DemandTrials::*holds)(const std::string&) const) {
     tasks.emplace_back([=, &margin] {
@@ -278,6 +281,8 @@ OrderMargins find_margins(OrderLadder& ladder, std::size_t position, const Worke
   const OrderPlan& chosen = *ladder.at(position);
   OrderMargins margins;
   if (!chosen.keeps_rules) return margins;
+  ladder.solve_deferred(workers);
+  if (workers.is_interrupted()) return margins;
   std::vector<Offering::Pick> picks;
   for (const Offering& offering : ladder.offerings()) {
     for (const Offering::Pick& pick : offering.picks) add_unique(picks, pick);
@@ -310,10 +315,10 @@ OrderMargins find_margins(OrderLadder& ladder, std::size_t position, const Worke
       continue;
     if (!is_chosen) add_rival(*rival, pick.name);
     if (pick.kind != Offering::Pick::Kind::quote) continue;
-    tasks.emplace_back([&price = margins.prices.emplace_back(pick.name, is_chosen), pick,
+    tasks.emplace_back([&price = margins.prices.emplace_back(pick.name, is_chosen), pick, &workers,
                         plans = best_of_offerings(ladder, chosen, has_pick),
                         total = (is_chosen ? *rival : chosen).orders.total] {
-      price.highest = break_even_price(plans, pick, total).value_or(0.0);
+      price.highest = break_even_price(plans, pick, total, workers).value_or(0.0);
     });
   }
 
@@ -322,7 +327,7 @@ OrderMargins find_margins(OrderLadder& ladder, std::size_t position, const Worke
   if (!chosen.offering->ranges.empty())
     margins.demands = find_demands(chosen.offering->document.root());
   for (OrderMargins::Demand& demand : margins.demands)
-    add_demand_tasks(ladder, close, demand, tasks);
+    add_demand_tasks(ladder, close, demand, workers, tasks);
   tasks.emplace_back([&] { margins.decided_by = explain_size(ladder, chosen); });
   if (!run_parallel_tasks(tasks.size(), workers.threads, workers.interrupted,
                           [&](std::size_t t, const std::atomic<bool>&) { tasks[t](); }))

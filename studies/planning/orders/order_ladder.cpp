@@ -98,6 +98,7 @@ OrderLadder::OrderLadder(LoadResult file, const Workers& workers)
   if (!is_complete) return;
   check_offerings();
   solve_all(workers, false);
+  if (workers.is_interrupted()) return;
   const auto any = [](const OrderPlan&) { return true; };
   if (cheapest(any) == nullptr && any_topology_of(file_).rules.budget) solve_all(workers, true);
   if (cheapest(any) != nullptr) return;
@@ -134,19 +135,48 @@ void OrderLadder::check_offerings() {
 }
 
 void OrderLadder::solve_all(const Workers& workers, bool ignores_budget) {
-  std::vector<std::optional<OrderPlan>> found(offerings_.size());
-  run_parallel_tasks(
-      offerings_.size(), workers.threads, workers.interrupted,
-      [&](std::size_t o, const std::atomic<bool>&) {
-        if (!offerings_[o].model) return;
-        OrderLimits limits = offerings_[o].limits;
-        limits.ignores_budget = ignores_budget;
-        if (std::optional<Orders> orders = find_cheapest_orders(*offerings_[o].model, limits))
-          found[o] = OrderPlan{&offerings_[o], limits, std::move(*orders)};
-      });
-  std::erase_if(found, [](const auto& plan) { return !plan; });
-  std::ranges::stable_sort(found, {}, [](const auto& plan) { return plan->orders.total; });
-  for (std::optional<OrderPlan>& plan : found) plans_.push_back(std::move(*plan));
+  std::vector<OrderPlan> all;
+  for (const Offering& offering : offerings_) {
+    if (offering.model)
+      all.emplace_back(&offering, offering.limits, Orders{}).limits.ignores_budget = ignores_budget;
+  }
+  // Dear offerings take longest to solve, and the first answer does not need them.
+  deferred_above_ = HUGE_VAL;
+  for (OrderPlan plan : all) {
+    if (all.size() == 1 || !any_topology_of(file_).costs.spec.lead_time_s) break;
+    plan.limits.is_greedy = true;
+    plan.limits.max_total = deferred_above_;
+    if (const std::optional<Orders> some =
+            find_cheapest_orders(*plan.offering->model, plan.limits, workers.interrupted))
+      deferred_above_ = std::min(deferred_above_, some->total);
+  }
+  solve_up_to(deferred_above_, std::move(all), workers);
+}
+
+void OrderLadder::solve_up_to(double max_total, std::vector<OrderPlan> plans,
+                              const Workers& workers) {
+  std::vector<std::optional<Orders>> found(plans.size());
+  run_parallel_tasks(plans.size(), workers.threads, workers.interrupted,
+                     [&](std::size_t p, const std::atomic<bool>&) {
+                       OrderLimits limits = plans[p].limits;
+                       limits.max_total = max_total;
+                       found[p] = find_cheapest_orders(*plans[p].offering->model, limits,
+                                                       workers.interrupted);
+                     });
+  const auto first_new = std::ssize(plans_);
+  for (const auto& [plan, orders] : std::views::zip(plans, found)) {
+    if (orders) {
+      plans_.emplace_back(std::move(plan)).orders = *std::move(orders);
+    } else if (max_total < HUGE_VAL && !workers.is_interrupted()) {
+      deferred_.push_back(std::move(plan));
+    }
+  }
+  std::ranges::stable_sort(plans_ | std::views::drop(first_new), {},
+                           [](const OrderPlan& plan) { return plan.orders.total; });
+}
+
+void OrderLadder::solve_deferred(const Workers& workers) {
+  solve_up_to(HUGE_VAL, std::exchange(deferred_, {}), workers);
 }
 
 void OrderLadder::solve(const OrderPlan& from, OrderLimits limits) {
@@ -233,8 +263,13 @@ const OrderPlan* OrderLadder::cheapest(const std::function<bool(const OrderPlan&
           (best == nullptr || key_of_plan(plan) < key_of_plan(*best)) && wanted(plan))
         best = &plan;
     }
-    if (best == nullptr || best->keeps_rules) return best;
-    judge(*best);
+    if (!deferred_.empty() && (best == nullptr || best->orders.total > deferred_above_ + 0.005)) {
+      solve_deferred({.threads = 1});
+    } else if (best == nullptr || best->keeps_rules) {
+      return best;
+    } else {
+      judge(*best);
+    }
   }
 }
 

@@ -52,10 +52,14 @@ class OrderLadder {
   std::optional<std::size_t> next_safer(std::size_t position);
   /// Returns the cheapest plan that keeps the rules among those that are `wanted`, or null.
   const OrderPlan* cheapest(const std::function<bool(const OrderPlan&)>& wanted);
+  /// Solves the dearer offerings now. Otherwise one thread solves them when they are needed.
+  void solve_deferred(const Workers& workers);
 
  private:
   void check_offerings();
   void solve_all(const Workers& workers, bool ignores_budget);
+  /// Defers the plans that cost more.
+  void solve_up_to(double max_total, std::vector<OrderPlan> plans, const Workers& workers);
   void solve(const OrderPlan& from, OrderLimits limits);
   void solve_with_one_more(const OrderPlan& from, std::size_t range, bool is_spare);
   void judge(OrderPlan& plan);
@@ -64,6 +68,8 @@ class OrderLadder {
   PurchaseOptions options_;
   std::vector<Offering> offerings_;
   std::deque<OrderPlan> plans_;
+  std::vector<OrderPlan> deferred_;  ///< not solved yet; each costs more than `deferred_above_`
+  double deferred_above_ = HUGE_VAL;
   std::set<std::pair<const Offering*, OrderLimits>> solved_;
   std::vector<const OrderPlan*> listed_;
   std::size_t rejected_count_ = 0;

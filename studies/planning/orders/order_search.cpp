@@ -15,14 +15,21 @@ namespace {
 
 constexpr int kMonthsPerOrder = 12;
 constexpr double kCent = 0.01;
-/// Of the ways to reach one month, this many divided by their parts are followed, and then only
-/// better ones. Only large clusters have more, and these differ by single disks.
+/// Of the ways to reach one month, the best are followed: this many divided by their parts. Only
+/// large clusters have more, and these differ by single disks.
 constexpr std::size_t kPartsFollowedPerMonth = 4000;
 constexpr std::size_t kMinPathsPerMonth = 12;
 
-/// The bound of a path, the price of its first order, its counts, and the storage of each host.
-using PathState = std::tuple<double, double, std::vector<std::size_t>,
-                             std::vector<std::pair<std::size_t, double>>>;
+/// What decides the later orders: the counts, and the model and storage of each host.
+using StockState = std::pair<std::vector<std::size_t>, std::vector<std::pair<std::size_t, double>>>;
+
+StockState state_of(const Stock& stock) {
+  StockState state(stock.counts, {});
+  for (const Stock::Host& host : stock.hosts)
+    state.second.emplace_back(host.model, host.disk_bytes);
+  std::ranges::sort(state.second);
+  return state;
+}
 
 void add_next_server(const StockModel& model, const OrderLimits& limits, std::size_t range,
                      Stock& stock) {
@@ -51,11 +58,18 @@ auto preference_of(const Delivery& delivery) {
   return std::tuple(std::round(delivery.price / kCent), -delivery.month, in_older_hosts);
 }
 
+bool is_preferred(const Orders& a, const Orders& b) {
+  return std::ranges::lexicographical_compare(a.deliveries, b.deliveries, {}, preference_of,
+                                              preference_of);
+}
+
 class OrderSearch {
  public:
-  OrderSearch(const StockModel& model, const OrderLimits& limits)
+  OrderSearch(const StockModel& model, const OrderLimits& limits,
+              const std::atomic<bool>* interrupted)
       : model_(model),
         limits_(limits),
+        interrupted_(interrupted),
         sample_(model.sample()),
         end_(model.last_month()),
         first_month_(std::min(first_possible_delivery(sample_), end_ - 1)),
@@ -80,9 +94,16 @@ class OrderSearch {
     if (std::ranges::any_of(ranges_,
                             [](const Range& r) { return r.need.back() > kMaxOrderedUnits; }))
       return std::nullopt;
-    if (is_staged_ && !must_order && miss > first_month_ && miss < end_) follow(start, miss);
-    follow(start, first_month_);
-    return best_;
+    std::vector<Path> first = continuations_of(start, first_month_);
+    if (is_staged_ && !must_order && miss > first_month_ && miss < end_)
+      append(first, continuations_of(start, miss));
+    // The greedy total prunes the full search.
+    for (std::vector<Path> next = first; !next.empty();) {
+      const Path path = std::ranges::min(next, is_more_promising);
+      next = continuations_of(path, path.first_miss());
+    }
+    if (!limits_.is_greedy) follow_month_by_month(std::move(first));
+    return is_interrupted() ? std::nullopt : best_;
   }
 
  private:
@@ -104,12 +125,17 @@ class OrderSearch {
     Stock stock;
     Orders orders;
     double bound = 0.0;
+    int first_miss() const { return orders.deliveries.back().first_miss; }
   };
+  /// The same drafts come up for many lengths of an order. The key is a draft's counts, its disks
+  /// in each new host, and the supply.
+  using KnownMisses = std::map<std::vector<std::size_t>, int>;
   /// The orders in one month that last exactly until `last`.
   struct Step {
     const Path& from;
     int last = 0;
     std::vector<Path>& found;
+    KnownMisses& known_misses;
     double least_bound = HUGE_VAL;
     std::size_t lasting = 0;  ///< how many orders were long enough
   };
@@ -118,7 +144,10 @@ class OrderSearch {
   double budget() const {
     return limits_.ignores_budget ? HUGE_VAL : sample_.rules.budget.value_or(HUGE_VAL) + kCent;
   }
-  double total_to_beat() const { return (best_ ? best_->total : limits_.max_total) + kCent; }
+  bool is_interrupted() const { return interrupted_ != nullptr && *interrupted_; }
+  double total_to_beat() const {
+    return is_interrupted() ? -HUGE_VAL : (best_ ? best_->total : limits_.max_total) + kCent;
+  }
 
   void add_cost(FixedCost item, double& price, std::vector<double>& by_month) const {
     price += item.first_price();
@@ -187,7 +216,7 @@ class OrderSearch {
     }
     if (offer(r).is_disk_in_host() || need.back() > kMaxOrderedUnits) return need;
     Stock stock = model_.present();
-    for (std::size_t month = 0; month < need.size();) {
+    for (std::size_t month = 0; month < need.size() && !is_interrupted();) {
       const auto lasts = [&](std::size_t s) {
         return std::cmp_greater(model_.first_miss_of(s, stock), month);
       };
@@ -274,7 +303,8 @@ class OrderSearch {
     return bound;
   }
 
-  void follow(const Path& path, int month) {
+  /// Returns the ways to order in `month` that need a further order. The others may become `best_`.
+  std::vector<Path> continuations_of(const Path& path, int month) {
     std::vector<Path> found;
     Path draft = path;
     draft.orders.deliveries.push_back({month, std::vector<Delivery::Units>(ranges_.size())});
@@ -284,29 +314,50 @@ class OrderSearch {
       draft.orders.deliveries.back().price = fee_price_;
     }
     if (is_first) draft.orders.deliveries.back().price += base_price_;
+    KnownMisses known_misses;
     for (const int last : possible_ends(month)) {
-      Step step{path, last, found};
+      Step step{path, last, found, known_misses};
       if (bound_of(draft, step) <= total_to_beat()) choose(0, draft, step);
     }
-    std::ranges::stable_sort(found, {}, [](const Path& p) {
-      return std::pair(std::round(p.bound / kCent), preference_of(p.orders.deliveries.back()));
-    });
-    for (const Path& next : found) {
-      const int miss = next.orders.deliveries.back().first_miss;
-      if (next.bound > total_to_beat()) break;
-      std::set<PathState>& followed = followed_[miss];
-      PathState state(std::round(next.bound / kCent), next.orders.deliveries.front().price,
-                      next.stock.counts, {});
-      for (const Stock::Host& host : next.stock.hosts)
-        std::get<3>(state).emplace_back(host.model, host.disk_bytes);
-      const std::size_t parts =
-          std::ranges::fold_left(next.stock.counts, next.stock.hosts.size() + 1, std::plus());
-      const bool has_room =
-          followed.size() < std::max(kMinPathsPerMonth, kPartsFollowedPerMonth / parts);
-      if ((has_room || std::get<0>(state) < std::get<0>(*followed.begin())) &&
-          followed.insert(std::move(state)).second)
-        follow(next, miss);
+    return found;
+  }
+
+  static bool is_more_promising(const Path& a, const Path& b) {
+    const double excess = std::round(a.bound / kCent) - std::round(b.bound / kCent);
+    return excess != 0 ? excess < 0 : is_preferred(a.orders, b.orders);
+  }
+
+  void follow_month_by_month(std::vector<Path> first) {
+    std::map<int, std::vector<Path>> by_miss;
+    for (Path& path : first) by_miss[path.first_miss()].push_back(std::move(path));
+    for (auto& [month, paths] : by_miss) {  // later months are added meanwhile
+      std::ranges::stable_sort(paths, is_more_promising);
+      std::set<StockState> followed;
+      for (const Path& path : std::exchange(paths, {})) {
+        const std::size_t parts =
+            std::ranges::fold_left(path.stock.counts, path.stock.hosts.size() + 1, std::plus());
+        if (path.bound > total_to_beat() ||
+            followed.size() >= std::max(kMinPathsPerMonth, kPartsFollowedPerMonth / parts))
+          break;
+        if (!followed.insert(state_of(path.stock)).second) continue;
+        for (Path& next : continuations_of(path, month))
+          by_miss[next.first_miss()].push_back(std::move(next));
+      }
     }
+  }
+
+  /// Without a `supply`, returns that of all rules.
+  int first_miss(const Path& draft, std::optional<std::size_t> supply, Step& step) {
+    key_ = draft.stock.counts;
+    for (const Delivery::Units& units : draft.orders.deliveries.back().units)
+      key_.push_back(units.per_new_host);
+    key_.push_back(supply.value_or(model_.supplies().size()));
+    const auto [known, is_new] = step.known_misses.try_emplace(key_);
+    if (is_new) {
+      known->second =
+          supply ? model_.first_miss_of(*supply, draft.stock) : model_.first_miss(draft.stock);
+    }
+    return known->second;
   }
 
   /// Chooses the members of the ranges from `position` on.
@@ -317,11 +368,11 @@ class OrderSearch {
   }
 
   /// False if a supply is too small although no later range adds to it.
-  bool may_last(std::size_t position, const Stock& stock, int last) const {
+  bool may_last(std::size_t position, const Path& draft, Step& step) {
     return std::ranges::all_of(offer(sequence_[position]).supplies, [&](std::size_t s) {
       const auto adds_to_it = [&](std::size_t r) { return contains(offer(r).supplies, s); };
       return std::ranges::any_of(sequence_ | std::views::drop(position + 1), adds_to_it) ||
-             model_.first_miss_of(s, stock) > last;
+             first_miss(draft, s, step) > step.last;
     });
   }
 
@@ -337,7 +388,7 @@ class OrderSearch {
         continue;
       const double bound = bound_of(draft, step);
       if (bound > total_to_beat() || (successes > 1 && bound > step.least_bound + kCent)) return;
-      if (!may_last(position, draft.stock, step.last)) continue;
+      if (!may_last(position, draft, step)) continue;
       const std::size_t lasting_before = step.lasting;
       choose(position + 1, draft, step);
       if (step.lasting > lasting_before && (++successes, ranges_[r].decides_alone)) return;
@@ -373,9 +424,9 @@ class OrderSearch {
       std::vector<std::size_t>& hosts = draft.orders.deliveries.back().units[r].older_hosts;
       const std::size_t count = draft.stock.counts[r];
       if (count >= std::max(need_in(r, step.last), limits_.least_first[r]) &&
-          count % offer(r).set_size == 0 && may_last(position, draft.stock, step.last)) {
+          count % offer(r).set_size == 0 && may_last(position, draft, step)) {
         choose(position + 1, draft, step);
-        if (!is_shared || model_.first_miss(draft.stock) > step.last) return hosts.empty();
+        if (!is_shared || first_miss(draft, {}, step) > step.last) return hosts.empty();
       }
       const std::optional<std::size_t> host = model_.emptiest_host(r, draft.stock, older);
       if (!host || count == kMaxOrderedUnits) break;
@@ -395,7 +446,7 @@ class OrderSearch {
   }
 
   void finish(const Path& draft, Step& step) {
-    const int miss = model_.first_miss(draft.stock);
+    const int miss = first_miss(draft, {}, step);
     if (miss <= step.last) return;
     ++step.lasting;
     step.least_bound = std::min(step.least_bound, bound_of(draft, step));
@@ -419,14 +470,13 @@ class OrderSearch {
     }
     if (path.bound > total_to_beat() || path.orders.deliveries.front().price > budget()) return;
     if (miss <= end_) return step.found.push_back(std::move(path));
-    if (!best_ || path.orders.total < best_->total - kCent ||
-        std::ranges::lexicographical_compare(path.orders.deliveries, best_->deliveries, {},
-                                             preference_of, preference_of))
+    if (!best_ || path.orders.total < best_->total - kCent || is_preferred(path.orders, *best_))
       best_ = std::move(path.orders);
   }
 
   const StockModel& model_;
   const OrderLimits& limits_;
+  const std::atomic<bool>* interrupted_;
   const Topology& sample_;
   int end_;
   int first_month_;
@@ -438,16 +488,17 @@ class OrderSearch {
   double base_price_ = 0.0;
   bool has_base_order_ = false;
   double fee_price_ = 0.0;
-  std::vector<double> fee_;    ///< by month: the cost of an order as such
-  std::vector<double> later_;  ///< by month: a lower bound on the orders from then on
-  std::map<int, std::set<PathState>> followed_;
+  std::vector<double> fee_;       ///< by month: the cost of an order as such
+  std::vector<double> later_;     ///< by month: a lower bound on the orders from then on
+  std::vector<std::size_t> key_;  ///< of `KnownMisses`; kept to spare allocations
   std::optional<Orders> best_;
 };
 
 }  // namespace
 
-std::optional<Orders> find_cheapest_orders(const StockModel& model, const OrderLimits& limits) {
-  return OrderSearch(model, limits).run();
+std::optional<Orders> find_cheapest_orders(const StockModel& model, const OrderLimits& limits,
+                                           const std::atomic<bool>* interrupted) {
+  return OrderSearch(model, limits, interrupted).run();
 }
 
 int first_miss_after(const StockModel& model, const OrderLimits& limits, const Delivery& delivery) {

@@ -7,6 +7,7 @@
 //  - Ties are broken by later payment, then by fewer disks in older hosts.
 #pragma once
 
+#include <atomic>
 #include <cmath>
 #include <compare>
 #include <cstddef>
@@ -45,6 +46,7 @@ struct OrderLimits {
   std::vector<std::size_t> disks_per_host = {};
   bool has_one_order = false;  ///< even if there is a lead time
   bool ignores_budget = false;
+  bool is_greedy = false;  ///< follows only the most promising order at each step
   double max_total = HUGE_VAL;
   struct Price {
     std::size_t range = 0;
@@ -55,8 +57,9 @@ struct OrderLimits {
   auto operator<=>(const OrderLimits&) const = default;
 };
 
-/// Returns nullopt if no orders keep the rules within the limits.
-std::optional<Orders> find_cheapest_orders(const StockModel& model, const OrderLimits& limits);
+/// Returns nullopt if no orders keep the rules within the limits, or once it is `interrupted`.
+std::optional<Orders> find_cheapest_orders(const StockModel& model, const OrderLimits& limits,
+                                           const std::atomic<bool>* interrupted = nullptr);
 
 /// Returns the first month that breaks a rule if only `delivery` arrives.
 int first_miss_after(const StockModel& model, const OrderLimits& limits, const Delivery& delivery);

@@ -400,7 +400,7 @@ Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
         costs.capital + costs.operating + costs.repairs.high + costs.downtime.high +
         (costs.data_losses ? costs.data_losses->high : 0.0) +
         system.costs.lost_write_cost *
-            estimate_total_lost_writes(system, estimates, result->summary(), adjusted.confidence)
+            estimate_total_lost_writes(system, estimates, result->outcome(), adjusted.confidence)
                 .high;
   }
   return cached->second;

@@ -39,6 +39,11 @@ std::optional<PlanResult> select_with_typical_values(const PurchaseAnalysis& pur
 
 void check_choice(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                   const PurchaseAnalysisOptions& options) {
+  if (!purchase.chosen_index && purchase.has_orders_by_arithmetic()) {
+    purchase.budget_changes = find_budget_changes(
+        *purchase.search->sizes_by_design[*purchase.chosen_or_closest_design_index].ladder,
+        options.workers);
+  }
   if (!purchase.chosen_index || !loaded.study) return;
   if (purchase.search) {
     const SearchSummary::Size& size = purchase.search->sizes_by_design[*purchase.chosen_index];

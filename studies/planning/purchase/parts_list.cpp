@@ -120,17 +120,21 @@ void add_fixed_parts(const Topology& topology, std::vector<PartCosts>& lines) {
   std::map<std::size_t, std::size_t> per_host = count_disks_per_host(topology);
   const int first_delivery = first_possible_delivery(topology);
   for (const FixedCost& part : fixed_costs(topology)) {
-    PartCosts& line = lines.emplace_back(describe_part(topology, part));
+    PartCosts line = describe_part(topology, part);
+    // A part that is offered for nothing must still be ordered.
+    const bool is_ordered = part.kind == PricedItemKind::component && !part.asset.is_owned &&
+                            topology.components[part.index].spec->cost->buy.is_explicit();
+    if (line.quantity == 0 ||
+        !(is_ordered || line.unit_price > 0 || line.unit_running_cost_per_year > 0))
+      continue;
     set_cash_flow(part.cash_flow_until(horizon_s, horizon_s), line);
     line.price = part.first_price();
     line.upfront = part.month <= first_delivery ? line.price : 0.0;
     line.running_costs = part.running_costs(horizon_s);
     if (!part.asset.is_owned) line.month = std::max(line.month, first_delivery);
     if (part.kind == PricedItemKind::component) line.per_host = per_host[part.index];
+    lines.push_back(std::move(line));
   }
-  std::erase_if(lines, [](const PartCosts& line) {
-    return line.quantity == 0 || !(line.unit_price > 0 || line.unit_running_cost_per_year > 0);
-  });
 }
 
 /// Returns one line for each component, crew and extra, over the design's own planning horizon.

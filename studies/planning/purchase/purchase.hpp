@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "studies/planning/orders/budget_changes.hpp"
 #include "studies/planning/orders/margins.hpp"
 #include "studies/planning/plan/plan.hpp"
 #include "studies/planning/purchase/longest_outages.hpp"
@@ -191,6 +192,7 @@ struct PurchaseAnalysis {
   std::optional<TypicalChoice> typical_choice;  ///< nullopt unless a design was chosen
   std::optional<SearchSummary> search;          ///< set if a search found the designs
   OrderMargins margins;                         ///< of the best design
+  std::optional<BudgetChanges> budget_changes;  ///< if only the budget rules out every order
   std::vector<std::string> spofs;               ///< of the chosen design
 
   std::uint64_t plan_run_count = 0;

@@ -71,9 +71,10 @@ class TopologyChangeLister {
       if (is_full()) break;
       const Message reason("{} is a single point of failure: {}", strip_domain_prefix(name), why);
       add({{ChangeStep::Kind::share_hosts, name}}, name, reason);
-      const ChangeSteps fix = stores_data_of_others(name)
-                                  ? ChangeSteps{{ChangeStep::Kind::duplicate, name}}
-                                  : generator_->smallest_fix(generator_->today(), name);
+      ChangeSteps fix;
+      if (!stores_data_of_others(name)) fix = generator_->smallest_fix(generator_->today(), name);
+      if (stores_data_of_others(name) || (fix.empty() && is_carrier_line(name)))
+        fix = {{ChangeStep::Kind::duplicate, name}};
       fix.empty() ? result_.remaining_risks.push_back(reason) : add(fix, name, reason);
     }
     for (const Tier& tier : find_tiers(today_)) {
@@ -111,6 +112,11 @@ class TopologyChangeLister {
     const std::optional<ComponentOrGroupRef> ref = find_element(today_, name);
     return ref && !ref->is_group && group_containing(today_, ref->index) == nullptr &&
            std::ranges::contains(today_.components, ref, &TopologyComponent::storage);
+  }
+  /// A plan buys no second one unless the file offers it, but a review can state the condition.
+  bool is_carrier_line(const std::string& name) const {
+    const TopologyComponent* const line = find_component(today_, name);
+    return line != nullptr && contains(std::array{"wan", "internet"}, line->kind->schema.name);
   }
   /// Such a change saves money or time at the expense of safety, which only a plan can weigh.
   static bool weakens(const ChangeStep& step) {
@@ -176,8 +182,12 @@ class TopologyChangeLister {
     if (makes_writes_wait) change.not_counted = "each write waits for a replica";
     if (keeps_parts)
       change.rests_on = "the hosts form a cluster, and each can read the guests' disks";
-    if (kind == ChangeStep::Kind::duplicate)
-      change.rests_on = "the copy fails independently of the original";
+    if (kind == ChangeStep::Kind::duplicate) {
+      change.rests_on =
+          is_carrier_line(subject)
+              ? Message("the second line comes from another provider, by another route")
+              : Message("the copy fails independently of the original");
+    }
     change.protects_data = makes_writes_wait || kind == ChangeStep::Kind::add_backup;
     (change.protects_data ? result_.data_changes : result_.candidate_changes).push_back(change);
   }

@@ -153,7 +153,8 @@ Table FillHistory::table() const {
   for (const int month : deliveries_) {
     if (month > first_possible_delivery(topology_)) add_unique(months, month - 1);
   }
-  if (std::ranges::any_of(curves_, [](const Curves& c) { return c.supply.grows(); }))
+  if (!deliveries_.empty() ||
+      std::ranges::any_of(curves_, [](const Curves& c) { return c.supply.grows(); }))
     months.push_back(static_cast<int>(curves_.front().after_loss.size()) - 1);
   for (const int month : months) table.columns.push_back({i18n_("month {}", month)});
   const auto add_row = [&](const std::string& name, const std::vector<double>& shares,

@@ -67,7 +67,17 @@ SummaryLine met_line(const PurchaseReportFormatter& p) {
 SummaryLines obstacle_notes(const PurchaseReportFormatter& p) {
   SummaryLines lines = unmet_notes(p.i18n, p.purchase);
   if (lines.empty() || (p.purchase.chosen_index && !p.purchase.is_conclusive)) return {};
-  append(lines, acceptance_lines(p.i18n, p.purchase.checked_assessment()));
+  const std::optional<BudgetChanges>& changes = p.purchase.budget_changes;
+  if (!changes) {
+    append(lines, acceptance_lines(p.i18n, p.purchase.checked_assessment()));
+    return lines;
+  }
+  const std::string budget = money_text(p, changes->least_budget);
+  lines.push_back({p.i18n("To keep the rules"),
+                   changes->least_utilisation
+                       ? p.i18n("raise the budget to {0}, or allow {1} full", budget,
+                                p.i18n.rounded_percent(*changes->least_utilisation))
+                       : p.i18n("raise the budget to {}", budget)});
   return lines;
 }
 

@@ -44,6 +44,13 @@ Fix fix_of(const Review& review, const ReviewedDataChange& change) {
           .lost_writes = change.lost_writes_after};
 }
 
+/// Without a rate of writes, only the losses can be counted.
+bool loses_writes(const Estimates& estimates) {
+  return std::ranges::any_of(estimates.groups, [](const GroupEstimates& group) {
+    return group.losses && group.losses->write_loss_events_per_year.value > 0;
+  });
+}
+
 /// Says why no change of the hardware helps against `cause`.
 std::string reason_by_kind(const Localiser& i18n, const Topology& topology, const Cause& cause) {
   switch (cause.kind) {
@@ -185,6 +192,8 @@ Text gain_text(const Localiser& i18n, const Review& review, const Fix& fix) {
                                fix.harmed_service));
   }
   if (fix.lost_writes.low > before.high) harms.push_back(i18n("{} lost writes a year", writes));
+  if (before.high == 0 && loses_writes(*fix.variant.estimates) && !loses_writes(review.original))
+    harms.push_back(i18n("a failover can lose the latest writes"));
   if (!fix.change.not_counted.empty()) harms.push_back(i18n(fix.change.not_counted));
 
   Text text("", Tone::strong);
@@ -194,11 +203,9 @@ Text gain_text(const Localiser& i18n, const Review& review, const Fix& fix) {
              (!saves_writes || fix.saved_s.value >= kMinWorthwhileSaving_s)) {
     text.words =
         of_service(i18n("{} less downtime", i18n.rough_duration(fix.saved_s.value)), fix.service);
-    const double now_s =
-        std::ranges::find(review.entries, fix.service, &ReviewedEntry::name)->failed_s.value;
     const Assessment& after = *fix.variant.estimates;
     text.note =
-        i18n("{0} becomes {1} a year", i18n.rough_duration(now_s),
+        i18n("leaves {} a year",
              i18n.rough_duration(
                  after.services[index_of_service(after, fix.service)].downtime_per_year_s.value));
   } else if (saves_writes) {

@@ -93,7 +93,7 @@ KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates&
   figure.value = mean_downtime_text(i18n, downtime);
   figure.notes = {
       is_same_in_every_run(downtime)
-          ? i18n("about the same in every run")
+          ? (context.exact_of(s) != nullptr ? i18n("exact") : i18n("about the same in every run"))
           : with_confidence_level(context, i18n.duration_range(downtime.low, downtime.high))};
   if (s.outages_per_year.value > 0)
     figure.notes.push_back(event_rate_text(context, s.outages_per_year.value, "outage"));

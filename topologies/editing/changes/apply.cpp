@@ -183,9 +183,15 @@ class ChangeGenerator::Editor {
   bool remove_member(const std::string& name) {
     const Topology topology = parse_topology(edit_);
     const TopologyComponent* const member = find_component(topology, name);
-    return member != nullptr && !is_irreplaceable(topology, *member) &&
-           !(member->failure_modes().empty() && member->candidate_hosts.empty()) &&
-           remove_elements(edit_, {name});
+    if (member == nullptr || is_irreplaceable(topology, *member) ||
+        (member->failure_modes().empty() && member->candidate_hosts.empty()))
+      return false;
+    // A lone member needs a lease only from the store that its group depends on.
+    const TopologyGroup* const group =
+        group_containing(topology, find_element(topology, name)->index);
+    if (group != nullptr && group->members.size() == 2 && !group->spec.failover_depends_on)
+      erase_value_and_citation(edit_, {"groups", group->declared_name(), "lease"});
+    return remove_elements(edit_, {name});
   }
 
   /// Changes nothing on failure.

@@ -266,10 +266,19 @@ void resolve_currency(Topology& topology, Diagnostics& diagnostics) {
 }
 
 bool has_placeholder_prices(const Topology& topology) {
-  return std::ranges::any_of(topology.resolved_document->inputs,
-                             [](const NumericModelInput& input) {
-                               return input.is_placeholder() && is_price_key(input.parameter->key);
-                             });
+  // The price of a type is idle if all that is like it has a price of its own.
+  std::set<std::uint32_t> paid;
+  for (const TopologyComponent& component : topology.components) {
+    if (const auto& cost = component.spec->cost)
+      paid.insert({cost->buy.value_span.begin, cost->run_per_s.value_span.begin});
+  }
+  return std::ranges::any_of(
+      topology.resolved_document->inputs, [&](const NumericModelInput& input) {
+        const std::string& key = input.parameter->key;
+        const bool is_idle = input.key_path.starts_with("types.") &&
+                             (key == "buy" || key == "run") && !paid.contains(input.span.begin);
+        return input.is_placeholder() && is_price_key(key) && !is_idle;
+      });
 }
 
 bool is_placeholder_price(const Topology& topology, SourceSpan value) {

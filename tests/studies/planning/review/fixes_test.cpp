@@ -72,6 +72,19 @@ services: {photos: {through: [router, app]}}
                   .starts_with("add nas-2"));
 }
 
+TEST(Fixes, OfferASecondLineToTheInternet) {
+  EXPECT_TRUE(check_fixes(load_topology("office.yaml", R"(nines: 1
+components:
+  users: {kind: client}
+  wan-1: {kind: wan, mttf: 90d, mttr: 4h}
+  server: {mttf: 3y, mttr: 8h}
+links: {outer: {between: [users, wan-1]}, inner: {between: [wan-1, server]}}
+services: {site: {from: users, through: server}}
+)",
+                                        {}))
+                  .starts_with("add wan-2"));
+}
+
 TEST(Fixes, UseTheRoomOfAnotherHostBeforeBuyingOne) {
   EXPECT_TRUE(check_fixes(load_topology("lab.yaml", R"(nines: 1
 components:

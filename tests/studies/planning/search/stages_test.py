@@ -122,6 +122,25 @@ class Stages(Purchases):
                           "--no-rare-events", exit_code=1).stdout
         self.assertRegex(text, "^No design meets the objectives")
         self.assertIn("Budget of 9 USD", text)
+        least = re.search(r"raise the budget to ([\d,]+) USD", text)[1].replace(",", "")
+        self.plan(self.starter("web-tier", ("70 %}", f"70 %, budget: {least} USD}}")))
+        self.plan(self.starter("web-tier", ("70 %}", f"70 %, budget: {int(least) - 1} USD}}")),
+                  exit_code=1)
+
+    def test_a_pair_that_loses_no_priced_writes_is_chosen_over_dearer_designs(self):
+        name = self.write("""nines: 1
+components: {"db-[1..2]": {part: server-x86, cost: {buy: 4000 EUR}}}
+groups:
+  db: {policy: primary_replica, members: db-*, replication: {lag: 2s}, failover: 5s,
+       detection: {delay: {down: 25s}}, lease: {steps_down_after: 15s}}
+services: {shop: {through: db, workload: {writes: 20/s}}}
+objectives: {availability: 99.99 %}
+costs: {lost_write: 50 EUR}
+""")
+        text = self.nines("plan", name).stdout
+        self.assertIn("in-sync set", text)
+        self.assertNotIn("Not decided", text)
+        self.assertNotIn("invalid", text)
 
     def test_mistakes_in_quotes_and_choices_have_their_place(self):
         for change, message in (
