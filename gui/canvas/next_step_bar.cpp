@@ -3,6 +3,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QPainter>
+#include <QRegularExpression>
 
 #include "gui/style/formatting.hpp"
 
@@ -99,8 +100,11 @@ void NextStepBar::refresh() {
   if (group_without_spare == nullptr && document_.validated_topology())
     dismissed_steps_.erase(SuggestedDesignStep::add_spare_member);
   const std::vector<Diagnostic>& problems = problems_.diagnostics();
+  // A database without a replica is a design like any other, and the best fix offers one.
+  const bool is_lone_database = document_.validated_topology() && problems.size() == 1 &&
+                                problems.front().kind == DiagnosticKind::too_few_members;
   message_kind_ =
-      !problems.empty() ? MessageKind::problem
+      !problems.empty() && !is_lone_database ? MessageKind::problem
       : has_default_failure_rates_notice_ && !is_required_before_simulating(suggested_step_)
           ? MessageKind::import_notice
       : suggested_step_ != SuggestedDesignStep::none && !dismissed_steps_.contains(suggested_step_)
@@ -109,6 +113,7 @@ void NextStepBar::refresh() {
   auto [message_text, button_text] = message_and_button_text(suggested_step_, topology);
   if (message_kind_ == MessageKind::problem) {
     message_text = problems_.message(0);
+    message_text.replace(QRegularExpression("^([a-z]+)_([a-z]+ ')"), "\\1 \\2");  // a kind
     message_text = message_text.left(1).toUpper() + message_text.mid(1);
     if (!document_.is_valid_yaml()) {
       const std::size_t line =

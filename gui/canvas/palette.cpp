@@ -1,5 +1,6 @@
 #include "gui/canvas/palette.hpp"
 
+#include <QKeyEvent>
 #include <QMimeData>
 
 #include "gui/canvas/canvas.hpp"
@@ -89,21 +90,22 @@ Palette::Palette() {
   setDragEnabled(true);
   setResizeMode(QListView::Adjust);
   new PaintedRowDelegate(paint_palette_entry, *this);
-  const auto expand_if_more_item = [this](const QListWidgetItem* item) {
-    if (item->data(kKindRole).toString().isEmpty() &&
-        !std::exchange(shows_all_component_kinds_, true))
-      QMetaObject::invokeMethod(this, &Palette::populate, Qt::QueuedConnection);
-  };
-  connect(this, &QListWidget::itemClicked, this,
-          [expand_if_more_item](const QListWidgetItem* item) {
-            if (item->flags().testFlag(Qt::ItemIsEnabled)) expand_if_more_item(item);
-          });
-  connect(this, &QListWidget::itemActivated, this,
-          [this, expand_if_more_item](const QListWidgetItem* item) {
-            const QString kind = item->data(kKindRole).toString();
-            kind.isEmpty() ? expand_if_more_item(item) : Q_EMIT add_requested(kind);
-          });
+  connect(this, &QListWidget::itemClicked, this, &Palette::choose);
   retranslator_.add_text_setter([this] { populate(); });
+}
+
+void Palette::choose(const QListWidgetItem* item) {
+  if (item == nullptr || !item->flags().testFlag(Qt::ItemIsEnabled)) return;
+  const QString kind = item->data(kKindRole).toString();
+  if (!kind.isEmpty()) return Q_EMIT add_requested(kind);
+  shows_all_component_kinds_ = true;
+  QMetaObject::invokeMethod(this, &Palette::populate, Qt::QueuedConnection);
+}
+
+/// `itemActivated` would add a second one on a double click.
+void Palette::keyPressEvent(QKeyEvent* event) {
+  const bool is_enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+  is_enter ? choose(currentItem()) : QListWidget::keyPressEvent(event);
 }
 
 QMimeData* Palette::mimeData(const QList<QListWidgetItem*>& items) const {

@@ -14,14 +14,16 @@ class Palette final : public QListWidget {
   Palette();
 
  Q_SIGNALS:
-  /// Emitted on Enter or a double click. `kind` is an argument for
+  /// Emitted on Enter or a click. `kind` is an argument for
   /// `CanvasView::add_palette_entry_to_design`.
   void add_requested(const QString& kind);
 
  protected:
   QMimeData* mimeData(const QList<QListWidgetItem*>& items) const override;
+  void keyPressEvent(QKeyEvent* event) override;
 
  private:
+  void choose(const QListWidgetItem* item);
   void populate();
   Retranslator retranslator_{*this};
   bool shows_all_component_kinds_ = false;

@@ -520,7 +520,10 @@ void CanvasView::dropEvent(QDropEvent* event) {
   const QString added = add_palette_entry_to_design(kind, mapToScene(position));
   setFocus();
   if (added.isEmpty()) return;
-  if (!is_on_arrow || document_.validated_topology()) {
+  const bool is_in_use = document_.validated_topology() &&
+                         !std::ranges::contains(document_.load_result().warnings,
+                                                DiagnosticKind::unused_entry, &Diagnostic::kind);
+  if (!is_on_arrow || is_in_use) {
     relate_to_drop_target(selected_names(), target, position);
     return;
   }

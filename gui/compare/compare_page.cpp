@@ -181,14 +181,14 @@ void ComparePage::lay_out(PaintedPage& page) {
   }
   if (!is_wide) y = bottom;
   const double width = (page.width() - (is_wide ? kFiguresWidth + kGap : 0) - kGap) / 2;
-  bottom = std::max({bottom, add_side(page, before_, {0, y, width, 0}),
-                     add_side(page, after_, {width + kGap, y, width, 0})});
+  y = std::max(add_side(page, before_, {0, y, width, 0}),
+               add_side(page, after_, {width + kGap, y, width, 0}));
+  bottom = std::max(bottom, lay_out_block(page, text_.changes, {0, y, 2 * width + kGap}));
 
   report::Section below;
   below.add(text_.caveats)
       .add(report::Section{.title = to_utf8(tr("What each change gained and cost"))}.add(
-          history_table_))
-      .add(report::Section{.title = to_utf8(tr("From before to after"))}.add(text_.changes));
+          history_table_));
   lay_out_block(page, below, {0, bottom, page.width()},
                 [this](const std::any& id) { history_.restore(std::any_cast<int>(id)); });
 }
@@ -249,8 +249,13 @@ double ComparePage::add_side(PaintedPage& page, Side& side, const QRectF& box) {
         make_marked_diagram(side.design.topology, *(is_before ? after_ : before_).design.topology,
                             is_before ? tr("removed") : tr("new"), page.theme());
   }
+  // A design of many tiers takes the height at which its names can be read.
+  constexpr double kLegibleZoom = 0.45;
+  const QSizeF size = side.diagram->content_rect().size();
+  const double legible =
+      size.height() * std::min(kLegibleZoom, box.width() / std::max(1.0, size.width()));
   const QRectF drawing(box.left(), box.top() + kControlHeight + kSpacing, box.width(),
-                       std::min(240.0, 0.6 * box.width()));
+                       std::clamp(legible, std::min(240.0, 0.6 * box.width()), 480.0));
   page.add_custom_drawing(drawing, [drawing, diagram = side.diagram](QPainter& painter) {
     diagram->paint_into(painter, drawing, 0.8);
   });

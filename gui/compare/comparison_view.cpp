@@ -7,6 +7,7 @@
 #include "gui/live/design_changes.hpp"
 #include "gui/live/figure_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/report/format/korean.hpp"
 #include "studies/report/study/comparison_page.hpp"
 #include "studies/report/study/incident_changes.hpp"
 #include "studies/report/summary/assumed.hpp"
@@ -94,6 +95,9 @@ class ComparisonWriter {
     const ServiceEstimates& b = *service_called(after_, downtime_.service);
     table.rows.push_back({{to_utf8(Comparing::tr("Nines")), to_utf8(format_nines(a.nines)),
                            to_utf8(format_nines(b.nines))}});
+    table.rows.push_back(
+        {{i18n_("Availability"), report::format_availability_digits(a.unavailability) + " %",
+          report::format_availability_digits(b.unavailability) + " %"}});
     for (const ComparedMeasure measure :
          {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
           ComparedMeasure::failed_requests_per_year, ComparedMeasure::lost_writes_per_year,
@@ -273,7 +277,8 @@ ComparisonText describe_comparison(const Topology& before, const Topology& after
     if (const DesignDifference* const downtime = report::leading_difference(
             comparison->designs[1].differences, ComparedMeasure::unavailability)) {
       const ComparisonWriter writer(*comparison, *downtime);
-      text.headline = writer.headline(after.services.size() > 1);
+      text.headline = to_qstring(
+          report::resolve_korean_particles(to_utf8(writer.headline(after.services.size() > 1))));
       writer.add_figure_rows(text.figures);
       sentences = writer.consequences();
       changes << writer.effects();

@@ -13,6 +13,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/style/typed_values.hpp"
+#include "models/mechanisms/failures/failure_modes.hpp"
 #include "topologies/document/parts.hpp"
 #include "topologies/editing/changes/tiers.hpp"
 #include "topologies/language/quantity.hpp"
@@ -41,6 +42,16 @@ QString format_mean(const Settings& mode, const std::string& key) {
       parse_quantity(in_file_notation(rounded), Dimension::duration).value.value_or(0.0);
   // A mean that the user typed must not come back as another number.
   return key.starts_with("mtt") && std::abs(rounded_s - mean_s) > 1e-9 * mean_s ? written : rounded;
+}
+
+/// The component must be valid.
+QString implied_mttf_text(const TopologyComponent& component, const std::string& name) {
+  for (const FailureSpec& mode : component.failure_modes()) {
+    const DistributionPtr lifetime = mode.name.name == name ? time_to_failure_of(mode) : nullptr;
+    if (lifetime && std::isfinite(lifetime->mean()))
+      return to_qstring(ui_localiser().rough_duration(lifetime->mean()));
+  }
+  return {};
 }
 
 /// Returns the citation of the value of `key`; "" if it has none.
@@ -213,7 +224,10 @@ void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, con
           });
       QLineEdit* const field = make_line_edit(
           key_path, to_qstring(mode.name.name + " " + key), is_mixed ? QString() : source_text,
-          is_mixed ? QString() : format_mean(mode.settings, key));
+          is_mixed ? QString()
+          : key == "availability" && document_.validated_topology()
+              ? implied_mttf_text(component, mode.name.name)
+              : format_mean(mode.settings, key));
       if (is_mixed) field->setPlaceholderText(tr("Mixed"));
       grid_->addWidget(field, row, column++);
       if (!is_mixed) citations << citation_of(document_.displayed_topology(), mode.settings, key);

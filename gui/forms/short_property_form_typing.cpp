@@ -82,6 +82,12 @@ void ShortPropertyForm::write_value(const KeyPath& path, const QString& name,
     return edit_selected_entries(edit, path, [&](const KeyPath& shown) {
       KeyPath written = shown;
       written.back() = key_for_value(shown, value);
+      // A mean that is typed over a distribution must not become a fixed time.
+      const YamlValue* const old = edit.find(shown);
+      if (shown.size() == 5 && shown.back().starts_with("time_to_") &&
+          parse_quantity(value, Dimension::duration).value &&
+          (old == nullptr || old->text.contains('(')))
+        written.back() = shown.back() == "time_to_repair" ? "mttr" : "mttf";
       return write_typed_value(edit, written, value) &&
              (written == shown || erase_value_and_citation(edit, shown));
     });

@@ -65,6 +65,24 @@ LevelRange suggested_sizes(const LoadResult& design, const std::string& group) {
   return {std::to_string(fewest), std::to_string(size + 3), size + 4 - fewest, false};
 }
 
+/// Returns the levels with two digits between the ends; none if that changes nothing, or matters.
+std::vector<std::string> rounded_levels(const LevelRange& range) {
+  std::string problem, hint;
+  const std::vector<std::string> exact = expand_range(range, problem, hint);
+  std::vector<std::string> levels = exact;
+  for (std::size_t i = 1; i + 1 < levels.size(); ++i) {
+    const std::size_t length = number_prefix_length(exact[i]);
+    const double number = parse_number(exact[i].substr(0, length)).value.value_or(0.0);
+    const double rounded = *parse_number(fmt::format("{:.2g}", number)).value;
+    levels[i] = fmt::format("{:g}{}", rounded, exact[i].substr(length));
+    if (levels[i] == levels[i - 1] || levels[i] == exact.back()) return {};
+  }
+  const bool are_apart =
+      parse_si_value(range.to) >= 2 * parse_si_value(range.from).value_or(HUGE_VAL);
+  return are_apart && levels != exact && !range.to.ends_with('%') ? levels
+                                                                  : std::vector<std::string>();
+}
+
 std::string levels_yaml(const std::string& text, const LevelRange& range) {
   std::string problem, hint;
   if (is_distribution_text(text) && parse_number(range.from).value) {
@@ -76,6 +94,8 @@ std::string levels_yaml(const std::string& text, const LevelRange& range) {
                 }) +
            "]";
   }
+  if (const std::vector<std::string> values = rounded_levels(range); !values.empty())
+    return "values: [" + join(values, ", ", double_quoted) + "]";
   return fmt::format("range: {{from: {}, to: {}, steps: {}, scale: {}}}", double_quoted(range.from),
                      double_quoted(range.to), range.value_count,
                      range.is_logarithmic ? "logarithmic" : "linear");
@@ -100,6 +120,21 @@ LoadedStudy make_sweep(const LoadResult& design, const VariedValue& value,
           : "count: " + double_quoted(value.counted_group),
       levels_yaml(nominal_text(value.text), range));
   return load_study(std::move(texts));
+}
+
+/// A value of the catalogue is set in each entry that has its part.
+std::vector<KeyPath> paths_to_set(const LoadResult& design, const std::string& key_path) {
+  if (!key_path.starts_with("parts.")) return {{key_path}};
+  const QString path = to_qstring(key_path);
+  std::vector<KeyPath> paths;
+  for (const auto& [section, entries] : design.root.entries) {
+    for (const auto& [name, entry] : entries.entries) {
+      const YamlValue* const part = entry.find("part");
+      if (part != nullptr && to_qstring(part->text) == path.section('.', 1, 1))
+        paths.push_back({section.text, name.text, to_utf8(path.section('.', 2))});
+    }
+  }
+  return paths;
 }
 
 /// Returns why nothing of the sweep can run; empty if something can.
@@ -133,7 +168,7 @@ void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
     const QString name = to_qstring(input.display_name()).replace('_', ' ');
     if ((parse_si_value(text) || is_distribution_text(text)) &&
         !std::ranges::contains(values, name, &VariedValue::name))
-      values.push_back({name, {{input.key_path}}, to_qstring(text)});
+      values.push_back({name, paths_to_set(design, input.key_path), to_qstring(text)});
   }
   QStringList labels;
   for (const VariedValue& value : values)
@@ -143,12 +178,13 @@ void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
 }
 
 void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,
-                   const std::function<void(LoadedStudy)>& on_accepted) {
+                   const std::function<void(LoadedStudy, LevelRange)>& on_accepted) {
   auto* const dialog = new QDialog(&parent);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(Sweep::tr("Vary %1").arg(value.name));
   const bool is_scaled = is_distribution_text(nominal_text(value.text));
-  const LevelRange suggested = value.counted_group.empty()
+  const LevelRange suggested = value.range ? *value.range
+                               : value.counted_group.empty()
                                    ? suggested_range(nominal_text(value.text))
                                    : suggested_sizes(design, value.counted_group);
   auto* const from = new QLineEdit(to_qstring(suggested.from));
@@ -172,14 +208,13 @@ void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue&
     form->addRow(widget);
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
   QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [=] {
-    LoadedStudy sweep =
-        make_sweep(design, value,
-                   {to_utf8(from->text()), to_utf8(to->text()),
-                    static_cast<std::size_t>(count->value()), logarithmic->isChecked()});
+    const LevelRange range{to_utf8(from->text()), to_utf8(to->text()),
+                           static_cast<std::size_t>(count->value()), logarithmic->isChecked()};
+    LoadedStudy sweep = make_sweep(design, value, range);
     if (const Message problem = sweep_error(sweep); !problem.empty())
       return error->setText(translate_message(problem));
     dialog->accept();
-    on_accepted(std::move(sweep));
+    on_accepted(std::move(sweep), range);
   });
   dialog->open();
 }

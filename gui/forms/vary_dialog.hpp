@@ -6,6 +6,7 @@
 
 #include <QMenu>
 
+#include "studies/sweeps/definition/factor.hpp"
 #include "studies/sweeps/definition/study.hpp"
 
 namespace nines::gui {
@@ -15,6 +16,7 @@ struct VariedValue {
   std::vector<KeyPath> paths;      ///< all get the same value
   QString text;                    ///< as written
   std::string counted_group = {};  ///< if set, its number of members is varied, and not `paths`
+  std::optional<LevelRange> range = {};  ///< nullopt: one is suggested
 };
 
 /// Adds the entry if the value is a number, a quantity or a distribution.
@@ -27,6 +29,6 @@ void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
 
 /// Opens the dialog, which stays open until the range gives a valid study or is cancelled.
 void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue& value,
-                   const std::function<void(LoadedStudy)>& on_accepted);
+                   const std::function<void(LoadedStudy, LevelRange)>& on_accepted);
 
 }  // namespace nines::gui

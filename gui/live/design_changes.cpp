@@ -72,14 +72,25 @@ QString describe_one_change(const DesignChange& change) {
 }  // namespace
 
 QString summarise_changes(const std::vector<DesignChange>& changes) {
-  const auto added = std::ranges::find(changes, DesignChange::Kind::added, &DesignChange::kind);
-  const DesignChange& change = added != changes.end() ? *added : changes.front();
   // A component stands for the links and streams that come and go with it.
-  QString name = display_name(change.element_names.front());
-  if (change.element_names.size() > 1)
-    name += QStringLiteral(" +%1").arg(change.element_names.size() - 1);
-  if (change.kind == DesignChange::Kind::added) return Comparing::tr("Added %1").arg(name);
-  if (change.kind == DesignChange::Kind::removed) return Comparing::tr("Removed %1").arg(name);
+  const auto name_in = [](const DesignChange& change) {
+    const std::size_t others = change.element_names.size() - 1;
+    return display_name(change.element_names.front()) +
+           (others > 0 ? QStringLiteral(" +%1").arg(others) : "");
+  };
+  const auto added = std::ranges::find(changes, DesignChange::Kind::added, &DesignChange::kind);
+  const auto removed = std::ranges::find(changes, DesignChange::Kind::removed, &DesignChange::kind);
+  const auto is_of_component = [&](auto change) {
+    return change != changes.end() && !change->element_names.front().contains("--");
+  };
+  if (is_of_component(added) && is_of_component(removed))
+    return display_name(removed->element_names.front()) + " → " + name_in(*added);
+  if (added != changes.end() && !is_of_component(removed))
+    return Comparing::tr("Added %1").arg(name_in(*added));
+  if (removed != changes.end()) return Comparing::tr("Removed %1").arg(name_in(*removed));
+  const auto set = std::ranges::find_if_not(changes, &std::string::empty, &DesignChange::new_value);
+  const DesignChange& change = set != changes.end() ? *set : changes.front();
+  const QString name = name_in(change);
   const auto mode = std::ranges::find(changes, "replication.mode", &DesignChange::setting_key);
   if (mode != changes.end() && !mode->new_value.empty())
     return name + ": " + replication_modes_label({mode->new_value});

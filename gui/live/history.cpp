@@ -27,6 +27,7 @@ QString DesignVersion::name() const {
 }
 
 History::History(Document& document) : document_(document) {
+  connect(&document_, &Document::about_to_open, this, [this] { versions_.clear(); });
   connect(&document_, &Document::opened, this, [this] {
     versions_.clear();
     record();

@@ -144,6 +144,13 @@ std::vector<LiveStrip::Cell> LiveStrip::make_cells() const {
          is_yearly ? tr("lost writes a year") : tr("lost writes a run")});
   }
   if (estimates.costs) cells.push_back({cost_text(shown_), is_yearly ? tr("a year") : tr("a run")});
+  constexpr std::size_t kMaxCells = 4;  // more would crowd out the verdicts
+  if (!is_mission && worse_earlier_stage(estimates) == nullptr && cells.size() < kMaxCells) {
+    cells.push_back(
+        {to_qstring(report::format_availability_digits(estimates.services[service].unavailability) +
+                    " %"),
+         tr("available")});
+  }
   return cells;
 }
 

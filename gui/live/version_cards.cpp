@@ -122,7 +122,12 @@ void VersionCards::update_cards() {
     card.setData(kVersionGain, to_qstring(step.downtime.words));
     card.setData(kVersionGainTone, static_cast<int>(step.downtime.tone));
     card.setData(kVersionCost, cost);
-    card.setData(kVersionMiss, miss);
+    // A card has no room for the target of an SLO, RTO or RPO.
+    static const QRegularExpression kTarget("(?<=^[A-Z]{3}) .*");
+    card.setData(kVersionMiss,
+                 miss.isEmpty()
+                     ? miss
+                     : tr("misses %1").arg(to_qstring(step.now_missed.front()).remove(kTarget)));
     const QString summary = texts.filter(QRegularExpression(".")).join("; ");
     card.setData(Qt::AccessibleTextRole, summary);
     card.setToolTip("<p>" + summary.toHtmlEscaped());

@@ -2,9 +2,9 @@
 
 #include <QEvent>
 #include <QInputDialog>
+#include <QKeyEvent>
 #include <algorithm>
 
-#include <QKeyEvent>
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
@@ -41,7 +41,10 @@ PlanInputs::PlanInputs(Document& document) : document_(document) {
   setWidget(content);
   content->setBackgroundRole(QPalette::AlternateBase);
   connect(study_button_, &QPushButton::clicked, this, &PlanInputs::study_requested);
-  connect(&document_, &Document::changed, this, &PlanInputs::update_view);
+  connect(&document_, &Document::changed, this, [this] {
+    for (SheetTable* const table : tables_) table->clear_notice();
+    update_view();
+  });
   connect(&document_, &Document::about_to_open, this, [this] {
     for (SheetTable* const table : tables_) table->reset();
     extra_amounts_.clear();
@@ -114,7 +117,8 @@ void PlanInputs::update_view() {
   study_button_->setText(Planning::tr("Plan a study file…"));
   setAccessibleName(Planning::tr("Inputs"));
   update_rules(editor.sheets()[SheetKind::rules]);
-  Q_EMIT rejections_changed();
+  if (std::exchange(had_rejected_text_, has_rejected_text()) != has_rejected_text())
+    Q_EMIT rejections_changed();
 }
 
 void PlanInputs::add_rule_fields(const Sheet& rules) {

@@ -44,6 +44,7 @@ class PlanInputs final : public QScrollArea {
   ThemedLabel* hint_ = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
   ThemedLabel* rules_title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
   QGridLayout* rules_grid_ = new QGridLayout;
+  bool had_rejected_text_ = false;
   QStringList rule_titles_;
   std::map<std::string, QLineEdit*> rule_fields_;
   std::map<std::string, QString> rule_errors_;

@@ -100,7 +100,7 @@ void PlanPage::connect_parts() {
   connect(stop_button_, &QPushButton::clicked, &planner_, &Planner::stop);
   connect(leave_study_button_, &QPushButton::clicked, this, [this] { use_study_file({}); });
   connect(&planner_, &Planner::changed, this, &PlanPage::update_view);
-  connect(inputs_, &PlanInputs::rejections_changed, this, &PlanPage::update_view);
+  connect(inputs_, &PlanInputs::rejections_changed, this, &PlanPage::plan_if_outdated);
   connect(inputs_, &PlanInputs::study_requested, this, [this] {
     use_study_file(QFileDialog::getOpenFileName(this, Planning::tr("Plan a study file…"), {},
                                                 "YAML (*.yaml *.yml)"));
@@ -148,8 +148,13 @@ QString PlanPage::obstacle() const {
 }
 
 void PlanPage::plan_if_outdated() {
-  if (isVisible() && planner_.is_outdated() && !planner_.is_running() && obstacle().isEmpty())
+  // A pasted row with a rejected price would compete at the price of its model.
+  if (planner_.is_outdated() && inputs_->has_rejected_text()) {
+    if (planner_.is_running()) planner_.cancel();
+  } else if (isVisible() && planner_.is_outdated() && !planner_.is_running() &&
+             obstacle().isEmpty()) {
     planner_.plan(document_.load_result());
+  }
   update_view();
 }
 
@@ -173,10 +178,10 @@ void PlanPage::update_view() {
                                ? Planning::tr("simulating…")
                                : progress);
   answer_view_->show_answer(
-      planner_.is_outdated() ? (planner_.is_running() ? Planning::tr("updating…") : obstacle())
-      : study_path_.isEmpty() && inputs_->has_rejected_text()
+      study_path_.isEmpty() && inputs_->has_rejected_text()
           ? Planning::tr("This answer is without the marked input. Correct it, or clear it.")
-          : QString());
+      : planner_.is_outdated() ? (planner_.is_running() ? Planning::tr("updating…") : obstacle())
+                               : QString());
 }
 
 void PlanPage::arrange_sides() {

@@ -32,12 +32,14 @@ TypedValue read_typed_price(const QString& typed, const std::string& currency,
                        .arg(typed, to_qstring(currency))};
 }
 
-/// Drops the separators of thousands, and gives a bare number its unit.
+/// Drops the separators of thousands, reads a decimal comma, and gives a bare number its unit.
 TypedValue read_typed_amount(QString typed, const std::string& unit) {
   static const QRegularExpression kThousands("(?<=\\d)[, ](?=\\d{3}(\\D|$))");
   static const QRegularExpression kSpaceBeforeSize(" (?=[kKMGTP]i?B$)");
   static const QRegularExpression kBare("^[0-9.]+$");
-  typed.remove(kThousands).remove(kSpaceBeforeSize);
+  if (!typed.contains(QRegularExpression("^[-.]?\\d")))
+    return {.error = Planning::tr("“%1” is not a number.").arg(typed)};
+  typed.remove(kThousands).remove(kSpaceBeforeSize).replace(',', '.');
   if (typed.contains(kBare)) typed += to_qstring(unit);
   return {to_utf8(typed), ambiguity_of(to_utf8(typed))};
 }
@@ -65,6 +67,19 @@ bool is_type_in_use(const YamlValue& root, const std::string& type) {
   YamlValue renamed = root;
   rename_uses_of_type(renamed, type, type + "?");
   return to_flow_yaml(renamed) != to_flow_yaml(root);
+}
+
+/// True if `list` is there, and has only `name`.
+bool names_only(const YamlValue* list, const std::string& name) {
+  return list != nullptr && (list->items.size() == 1 ? list->items.front() : *list).text == name;
+}
+
+/// Returns the name under which services call a guest: that of its own group, if it has one.
+std::string name_on_path(const YamlValue& root, const std::string& guest) {
+  for (const auto& [name, group] : entries_of(root, "groups")) {
+    if (names_only(group.find("members"), guest)) return name.text;
+  }
+  return guest;
 }
 
 /// A drawn design lists db-1 and db-2 apart. With one price only, the other would be free.
@@ -147,6 +162,11 @@ TypedValue read_typed_cell(const QString& text, CellFormat format, const std::st
     case CellFormat::rate:
       return amount("/s");
     case CellFormat::growth:
+      if (typed.contains(QRegularExpression("^0[.,]\\d*[1-9]\\d*$"))) {
+        return {
+            .error =
+                Planning::tr("“%1” may be a fraction or a percentage. Type it with %.").arg(typed)};
+      }
       typed.remove(QRegularExpression(" *%$"));
       return read_typed_amount(typed, " %/y");
     case CellFormat::percent:
@@ -318,14 +338,16 @@ QString SheetEditor::remove_row(SheetKind kind, std::size_t row_index) {
   } else if (kind == SheetKind::owned && find_open_ranges(edit_.root()).empty()) {
     edit_.erase(row.cells.at("count").own_path);
   } else {
+    const YamlValue root = edit_.root();
     edit_.erase(row.entry);
     if (const auto range = NumberedRange::parse(name);
         kind == SheetKind::owned && range && range->last)
       shift_later_ranges(edit_, *range, *range->last, range->first - *range->last - 1);
-    for (const MapEntry& service : entries_of(design_.root, "services")) {
-      const YamlValue* const through = service.value.find("through");
-      if (kind == SheetKind::demand && through != nullptr && through->text == name)
-        edit_.erase({"services", service.key.text});
+    const bool is_guest = kind == SheetKind::demand && row.entry.front() == "components";
+    if (is_guest) edit_.erase({"groups", name_on_path(root, name)});
+    for (const auto& [service, keys] : entries_of(root, "services")) {
+      if (is_guest && names_only(keys.find("through"), name_on_path(root, name)))
+        edit_.erase({"services", service.text});
     }
   }
   read_sheets();
@@ -373,8 +395,7 @@ KeyPath SheetEditor::add_demand(const KeyPath& model, const std::string& name) {
   const YamlValue root = edit_.root();
   edit_.set({model.front(), name}, to_flow_yaml(*find_node(root, model)));
   for (const auto& [key, service] : entries_of(root, "services")) {
-    const YamlValue* const through = service.find("through");
-    if (through == nullptr || through->text != model.back()) continue;
+    if (!names_only(service.find("through"), name_on_path(root, model.back()))) continue;
     edit_.set({"services", name}, to_flow_yaml(service));
     edit_.set({"services", name, "through"}, yaml_scalar(name, true));
     break;

@@ -32,12 +32,12 @@ std::string column_of_header(const Sheet& sheet, const QString& header) {
       {"cpu", "vcpu|^cpus?$|threads"},
       {"storage",
        "storage|bays?\\b|disks?\\b|size|data|^(capacity *\\(?)?[TG]i?B|디스크|용량|베이"},
-      {"reads", "reads"},
+      {"reads", "reads|requests|req/s|rps"},
       {"writes", "writes"},
       {"capacity", "requests|req/s|rps|capacity"},
       {"count", "count|quantity|qty|number|^VMs$|수량"},
       {"per", "^per$|for each"},
-      {"", "^$|name|model|quote|item|type|product|workload|이름|모델|품목"},
+      {"", "name|model|quote|item|type|product|workload|이름|모델|품목"},
   }};
   for (const auto& [id, pattern] : kHeaders) {
     if (has_pattern(header, pattern) &&
@@ -70,19 +70,153 @@ bool is_pasted_disk(const std::vector<PastedCell>& cells) {
   });
 }
 
-/// Returns the row called `name`, which is added if there is none.
-std::optional<std::size_t> row_for(SheetEditor& editor, SheetKind kind, const QString& name,
-                                   bool is_disk) {
-  const std::vector<SheetRow>& rows = editor.sheets()[kind].rows;
-  const auto known = std::ranges::find_if(rows, [&](const SheetRow& row) {
-    return row.name == name || to_utf8(row.name) == as_element_name(name);
-  });
-  if (known != rows.end()) return known - rows.begin();
-  const std::vector<SheetEditor::RowModel> models = editor.row_models(kind);
-  const auto model = std::ranges::find(models, is_disk && kind != SheetKind::demand,
-                                       &SheetEditor::RowModel::is_disk);
-  return model != models.end() ? editor.add_row(kind, *model, name) : std::nullopt;
-}
+class RowPaster {
+ public:
+  RowPaster(SheetEditor& editor, SheetKind kind, std::vector<std::string> columns)
+      : editor_(editor), kind_(kind), columns_(std::move(columns)), units_(columns_.size()) {}
+
+  void read_headers(const QString& line) {
+    columns_.clear();
+    units_.clear();
+    QStringList unused;
+    for (const QString& header : line.split('\t')) {
+      std::string column = column_of_header(editor_.sheets()[kind_], header.trimmed());
+      // Bays and the size of a disk share a column, but two prices must not.
+      if (column != "storage" && contains(columns_, column)) column = kUnusedColumn;
+      if (column == kUnusedColumn && !header.trimmed().isEmpty()) unused << header.trimmed();
+      columns_.push_back(column);
+      units_.push_back(unit_of_header(header));
+    }
+    if (!contains(columns_, std::string()) && columns_.front() == kUnusedColumn) {
+      columns_.front().clear();
+      unused.removeOne(line.section('\t', 0, 0).trimmed());
+    }
+    add_note(Planning::tr("Columns that were not used: %1."), unused);
+  }
+
+  /// A line without a name goes to `next_row`. Returns false if the table has no row for it.
+  bool paste_line(const QString& line, std::size_t& next_row) {
+    std::vector<PastedCell> cells;
+    QString name;
+    const QStringList texts = line.split('\t');
+    for (const auto& [column, typed, unit] : std::views::zip(columns_, texts, units_)) {
+      if (column.empty()) name = typed.trimmed();
+      if (!column.empty() && column != kUnusedColumn && !has_pattern(typed, "^\\s*[-–]?\\s*$"))
+        cells.push_back({column, typed, unit});
+    }
+    const bool has_names = contains(columns_, std::string());
+    std::optional<std::size_t> row = has_names ? find_row(name) : next_row++;
+    const bool is_new = !row;
+    if (is_new && !describes_a_row(name, cells)) {
+      left_out_ << (name.isEmpty() ? line.simplified() : name);
+      return true;
+    }
+    if (is_new) row = add_row(name, is_pasted_disk(cells));
+    if (!row || *row >= rows().size()) return false;
+    pasted_.push_back(rows()[*row].entry);
+    has_added_ = has_added_ || is_new;
+    if (is_new) complete(rows()[*row], cells);
+    for (const auto& [column, typed, unit] : cells) {
+      const QString error = editor_.set(kind_, *row, column, typed, unit);
+      if (!error.isEmpty()) result_.rejected.push_back({rows()[*row].entry, column, typed, error});
+    }
+    return true;
+  }
+
+  PasteResult finish() {
+    add_note(Planning::tr("Left out, as sums or for lack of a name or a size: %1."), left_out_);
+    add_note(Planning::tr("Not in your rows, and so assumed: %1. Please check them."), assumed_);
+    add_note(Planning::tr("Your quotes replace the placeholders %1."), remove_placeholder_rivals());
+    QStringList older;
+    for (const auto& [r, row] : std::views::enumerate(rows())) {
+      if (kind_ != SheetKind::demand || !has_added_ || contains(pasted_, row.entry)) continue;
+      result_.older_rows.push_back(static_cast<int>(r));
+      older << row.name;
+    }
+    add_note(Planning::tr("These rows still count: %1. Press Delete to remove them."), older);
+    return result_;
+  }
+
+ private:
+  const std::vector<SheetRow>& rows() const { return editor_.sheets()[kind_].rows; }
+  void add_note(const QString& pattern, QStringList items) {
+    items.removeDuplicates();
+    if (!items.isEmpty()) result_.notes << pattern.arg(items.join(", "));
+  }
+
+  /// A name that comes twice is two rows.
+  std::optional<std::size_t> find_row(const QString& name) const {
+    const auto known = std::ranges::find_if(rows(), [&](const SheetRow& row) {
+      return (row.name == name || to_utf8(row.name) == as_element_name(name)) &&
+             !contains(pasted_, row.entry);
+    });
+    return known != rows().end() ? std::optional(known - rows().begin()) : std::nullopt;
+  }
+
+  /// False for a sum, and for a price without the sizes that the other rows have, such as shipping.
+  bool describes_a_row(const QString& name, const std::vector<PastedCell>& cells) const {
+    const auto is_size = [](const std::string& column) {
+      return contains(std::array{"cpu", "memory", "storage", "capacity"}, column);
+    };
+    return !has_pattern(name, "^((grand|sub)[ -]?)?(total|sum)s?\\b|^(합계|소계|총계)|^$") &&
+           (kind_ != SheetKind::quotes || std::ranges::none_of(columns_, is_size) ||
+            std::ranges::any_of(cells, is_size, &PastedCell::column));
+  }
+
+  std::optional<std::size_t> add_row(const QString& name, bool is_disk) {
+    const std::vector<SheetEditor::RowModel> models = editor_.row_models(kind_);
+    const auto model = std::ranges::find(models, is_disk && kind_ != SheetKind::demand,
+                                         &SheetEditor::RowModel::is_disk);
+    return model != models.end() ? editor_.add_row(kind_, *model, name) : std::nullopt;
+  }
+
+  /// Notes the values that a new row keeps of its model. Its vCPUs follow its cores.
+  void complete(const SheetRow& row, std::vector<PastedCell>& cells) {
+    const auto number_in = [&](const char* column) {
+      return row.cells.contains(column) ? to_qstring(row.cells.at(column).value).toDouble() : 0.0;
+    };
+    const auto cores = std::ranges::find(cells, "uses.cores", &PastedCell::column);
+    if (cores != cells.end() && !contains(columns_, "cpu") && number_in("uses.cores") > 0) {
+      const double per_core = number_in("cpu") / number_in("uses.cores");
+      assumed_ << Planning::tr("%1 vCPUs for each core").arg(per_core);
+      cells.push_back({"cpu", QString::number(per_core * cores->typed.toDouble()), {}});
+    }
+    for (const SheetColumn& column : editor_.sheets()[kind_].columns) {
+      if (row.cells.contains(column.id) && !row.cells.at(column.id).value.empty() &&
+          !std::ranges::contains(cells, column.id, &PastedCell::column))
+        assumed_ << column.title + " " + cell_text(row.cells.at(column.id));
+    }
+  }
+
+  /// Returns their names.
+  QStringList remove_placeholder_rivals() {
+    const auto is_placeholder = [](const SheetRow& row) {
+      return row.cells.contains("price") && row.cells.at("price").is_placeholder;
+    };
+    QStringList names;
+    for (std::size_t r = rows().size(); r-- > 0;) {
+      const SheetRow row = rows()[r];
+      const auto is_pasted_rival = [&](const SheetRow& other) {
+        return other.open_range == row.open_range && contains(pasted_, other.entry) &&
+               !is_placeholder(other);
+      };
+      if (!row.open_range.empty() && is_placeholder(row) && !contains(pasted_, row.entry) &&
+          std::ranges::any_of(rows(), is_pasted_rival) && editor_.remove_row(kind_, r).isEmpty())
+        names.prepend(row.name);
+    }
+    return names;
+  }
+
+  SheetEditor& editor_;
+  SheetKind kind_;
+  std::vector<std::string> columns_;
+  std::vector<std::string> units_;  ///< by column
+  std::vector<KeyPath> pasted_;     ///< the entries of the rows
+  bool has_added_ = false;
+  QStringList left_out_;
+  QStringList assumed_;
+  PasteResult result_;
+};
 
 }  // namespace
 
@@ -93,47 +227,22 @@ PasteResult paste_rows(SheetEditor& editor, SheetKind kind, const QString& text,
     return {.error =
                 Planning::tr("Copy 1 to %1 rows from a spreadsheet first.").arg(kMaxPastedRows)};
   }
-  PasteResult result;
-  std::vector<std::string> units(columns.size());
-  if (lines.size() > 1 && !has_pattern(lines.front(), "(^|\t)[^\\p{L}\t]*\\d")) {
-    columns.clear();
-    units.clear();
-    for (const QString& header : lines.takeFirst().split('\t')) {
-      std::string column = column_of_header(editor.sheets()[kind], header.trimmed());
-      // Bays and the size of a disk share a column, but two prices must not.
-      if (column != "storage" && contains(columns, column)) column = kUnusedColumn;
-      if (column == kUnusedColumn) result.unused_headers << header.trimmed();
-      columns.push_back(column);
-      units.push_back(unit_of_header(header));
-    }
-    if (!contains(columns, std::string()) && columns.front() == kUnusedColumn) {
-      columns.front().clear();
-      result.unused_headers.removeFirst();
-    }
+  const bool has_headers = lines.size() > 1 && !has_pattern(lines.front(), "(^|\t)[^\\p{L}\t]*\\d");
+  const qsizetype cell_count = lines.front().count('\t') + 1;
+  if (!has_headers && columns.front().empty() && cell_count != std::ssize(columns)) {
+    return {.error = Planning::tr("The rows have %1 cells, and the table has %2 columns. Copy them "
+                                  "with their line of headers.")
+                         .arg(cell_count)
+                         .arg(columns.size())};
   }
+  RowPaster paster(editor, kind, std::move(columns));
+  if (has_headers) paster.read_headers(lines.takeFirst());
   for (const QString& line : lines) {
-    std::vector<PastedCell> cells;
-    QString name;
-    const QStringList texts = line.split('\t');
-    for (const auto& [column, typed, unit] : std::views::zip(columns, texts, units)) {
-      if (column.empty()) name = typed.trimmed();
-      if (!column.empty() && column != kUnusedColumn && !has_pattern(typed, "^\\s*[-–]?\\s*$"))
-        cells.push_back({column, typed, unit});
-    }
-    const std::optional<std::size_t> row =
-        name.isEmpty() ? first_row++ : row_for(editor, kind, name, is_pasted_disk(cells));
-    if (!row || *row >= editor.sheets()[kind].rows.size()) {
-      return {.error =
-                  Planning::tr("This table has no row for “%1”, and none that it could be like.")
-                      .arg(line.simplified())};
-    }
-    for (const auto& [column, typed, unit] : cells) {
-      const QString error = editor.set(kind, *row, column, typed, unit);
-      if (!error.isEmpty())
-        result.rejected.push_back({editor.sheets()[kind].rows[*row].entry, column, typed, error});
-    }
+    if (paster.paste_line(line, first_row)) continue;
+    return {.error = Planning::tr("This table has no row for “%1”, and none that it could be like.")
+                         .arg(line.simplified())};
   }
-  return result;
+  return paster.finish();
 }
 
 }  // namespace nines::gui

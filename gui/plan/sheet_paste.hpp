@@ -17,12 +17,14 @@ struct RejectedCell {
 
 struct PasteResult {
   std::vector<RejectedCell> rejected = {};
-  QStringList unused_headers = {};
-  QString error = {};  ///< why nothing could be pasted
+  QStringList notes = {};            ///< what was left out, assumed or replaced
+  std::vector<int> older_rows = {};  ///< of the demand, which new rows may be meant to replace
+  QString error = {};                ///< why nothing could be pasted
 };
 
 /// With a line of headers, columns are matched by those, and rows by their names; a new name adds a
-/// row. Without one, the cells go to `columns` from `first_row` on. In `columns`, "" is the name.
+/// row, and new quotes replace the placeholders that they rival. Without one, the cells go to
+/// `columns` from `first_row` on. In `columns`, "" is the name.
 PasteResult paste_rows(SheetEditor& editor, SheetKind kind, const QString& text,
                        std::vector<std::string> columns, std::size_t first_row);
 

@@ -32,7 +32,7 @@ SheetTable::SheetTable(SheetKind kind, EditSheets edit_sheets)
   add_button_->setObjectName("add-" + table_->objectName());
   table_->verticalHeader()->hide();
   table_->horizontalHeader()->setHighlightSections(false);
-  table_->setSelectionMode(QAbstractItemView::SingleSelection);
+  table_->setSelectionMode(QAbstractItemView::ExtendedSelection);
   table_->setEditTriggers(QAbstractItemView::AnyKeyPressed | QAbstractItemView::EditKeyPressed |
                           QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked);
   table_->setTabKeyNavigation(false);
@@ -62,10 +62,11 @@ void SheetTable::add_shortcuts() {
   };
   add(QKeySequence::Paste, [this] { paste(QApplication::clipboard()->text()); });
   add(QKeySequence::Delete, [this] {
-    if (table_->currentColumn() == 0) return remove_current_row();
+    if (table_->currentColumn() == 0 || table_->selectedItems().size() > 1)
+      return remove_selected_rows();
     if (table_->currentItem() != nullptr) table_->currentItem()->setText({});
   });
-  add(QKeySequence("Ctrl+Del"), [this] { remove_current_row(); });
+  add(QKeySequence("Ctrl+Del"), [this] { remove_selected_rows(); });
 }
 
 void SheetTable::reset() {
@@ -105,6 +106,7 @@ void SheetTable::show_sheet(const QString& title, const Sheet& sheet,
   header.setDefaultAlignment(Qt::AlignRight | Qt::AlignVCenter);
   table_->verticalHeader()->setMinimumSectionSize(1);
   table_->verticalHeader()->setDefaultSectionSize(scaled_px(26));
+  header.setSectionResizeMode(QHeaderView::Fixed);  // or each cell would resize all columns
   for (int row = 0; row < table_->rowCount(); ++row) {
     for (int column = 0; column < table_->columnCount(); ++column) fill_cell(row, column);
   }
@@ -116,7 +118,7 @@ void SheetTable::show_sheet(const QString& title, const Sheet& sheet,
   table_->setVisible(!sheet.rows.empty());
   table_->setAccessibleName(title);
   const QStringList labels{Planning::tr("Paste rows"), Planning::tr("Clear the cell"),
-                           Planning::tr("Remove the row")};
+                           Planning::tr("Remove the selected rows")};
   for (int i = 0; i < labels.size(); ++i) table_->actions()[i]->setText(labels[i]);
   title_->setText(title);
   add_button_->setText(Planning::tr("+ Add"));
@@ -157,10 +159,18 @@ void SheetTable::fill_cell(int row_index, int column_index) {
       Qt::AlignVCenter |
       (column.empty() || kind_ == SheetKind::choices ? Qt::AlignLeft : Qt::AlignRight));
   item.setBackground(is_rejected ? QBrush(theme.warning_fill) : QBrush());
-  item.setForeground(is_placeholder && !is_rejected ? theme.warning : theme.text);
+  const bool is_inherited = has_cell && kind_ == SheetKind::quotes && !cell->second.value.empty() &&
+                            cell->second.stated_path != cell->second.own_path;
+  item.setForeground(is_rejected      ? theme.text
+                     : is_placeholder ? theme.warning
+                     : is_inherited   ? theme.muted_text
+                                      : theme.text);
   const QString tip = is_rejected      ? rejected->error
                       : is_placeholder ? Planning::tr("A placeholder. Type your quote over it.")
-                                       : item.text();
+                      : is_inherited
+                          ? Planning::tr("This value comes from %1. Type another over it.")
+                                .arg(to_qstring(cell->second.stated_path[1]))
+                          : item.text();
   item.setToolTip("<p>" + tip.toHtmlEscaped());
 }
 
@@ -201,12 +211,13 @@ void SheetTable::paste(const QString& text) {
   });
   if (notice_.isEmpty()) {
     rejected_ = result.rejected;
-    if (!result.unused_headers.isEmpty()) {
-      notice_ =
-          Planning::tr("Columns that were not used: %1.").arg(result.unused_headers.join(", "));
-    }
+    notice_ = result.notes.join('\n');
   }
   Q_EMIT view_changed();
+  if (result.older_rows.empty()) return;
+  table_->setCurrentCell(result.older_rows.front(), 0, QItemSelectionModel::ClearAndSelect);
+  for (const int row : result.older_rows) table_->item(row, 0)->setSelected(true);
+  table_->setFocus();
 }
 
 void SheetTable::offer_additions() {
@@ -250,11 +261,19 @@ void SheetTable::add_row(const SheetEditor::RowModel& model) {
   table_->editItem(table_->currentItem());
 }
 
-void SheetTable::remove_current_row() {
-  if (table_->currentRow() < 0) return;
-  const auto row = static_cast<std::size_t>(table_->currentRow());
-  notice_ = edit_sheets_(Planning::tr("Remove %1").arg(sheet_.rows[row].name),
-                         [&](SheetEditor& editor) { return editor.remove_row(kind_, row); });
+void SheetTable::remove_selected_rows() {
+  std::set<std::size_t, std::greater<>> rows;
+  for (const QTableWidgetItem* const item : table_->selectedItems())
+    rows.insert(static_cast<std::size_t>(item->row()));
+  if (rows.empty()) return;
+  notice_ = edit_sheets_(
+      Planning::tr("Remove %1").arg(sheet_.rows[*rows.rbegin()].name), [&](SheetEditor& editor) {
+        QString error;
+        for (auto row = rows.begin(); row != rows.end() && error.isEmpty(); ++row)
+          error = editor.remove_row(kind_, *row);
+        return error;
+      });
+  if (notice_.isEmpty()) table_->clearSelection();
   Q_EMIT view_changed();
 }
 

@@ -28,6 +28,7 @@ class SheetTable final : public QWidget {
   bool has_rejected_cells() const { return !rejected_.empty(); }
   /// Forgets what was entered for the previous document.
   void reset();
+  void clear_notice() { notice_.clear(); }
   void reveal_column(const std::string& id) { revealed_columns_.insert(id); }
   void paste(const QString& text);
 
@@ -43,7 +44,7 @@ class SheetTable final : public QWidget {
   void on_cell_edited(const QTableWidgetItem* item);
   void offer_additions();
   void add_row(const SheetEditor::RowModel& model);
-  void remove_current_row();
+  void remove_selected_rows();
   void add_shortcuts();
 
   SheetKind kind_;

@@ -128,7 +128,8 @@ double FixSection::add_to(PaintedPage& page, PageColumn column, const Assessment
                     tr("Review it"), [this] { Q_EMIT import_review_requested(); });
   }
   if (!finder_.result())
-    return add_note(finder_.error().isEmpty() ? tr("Trying changes…") : finder_.error(), {}, {});
+    return add_note(finder_.error().isEmpty() ? tr("nines is trying changes.") : finder_.error(),
+                    {}, {});
 
   const report::RankedFixes& fixes = finder_.result()->fixes();
   // The fix of a major cause is never out of sight.
@@ -150,14 +151,20 @@ double FixSection::add_to(PaintedPage& page, PageColumn column, const Assessment
   constexpr auto kLeft = report::Table::Align::left;
   report::Table table{.columns = {{"", kLeft}, {"", kLeft}, {"", kLeft, true}, {"", kLeft}},
                       .fills_width = true};
+  std::vector<std::string> conditions;
   for (const std::vector<report::Fix>* const list : {&fixes.advised, &fixes.others}) {
     for (const report::Fix& fix : *list) {
-      if (shows_all_ || table.rows.size() < shown) table.rows.push_back(make_row(fix, now));
+      if (!shows_all_ && table.rows.size() >= shown) continue;
+      table.rows.push_back(make_row(fix, now));
+      if (!fix.change.rests_on.empty())
+        add_unique(conditions, to_utf8(translate_message(fix.change.rests_on)));
     }
   }
-  column.y -= kSpacing;  // the table has no titles
-  return lay_out_block(page, report::Section().add(table).add(make_unfixed_lines()), column,
-                       call_request);
+  if (!table.rows.empty()) column.y -= kSpacing;  // the table has no titles
+  report::LabelledLines lines = make_unfixed_lines();
+  if (!conditions.empty())
+    lines.push_back({to_utf8(tr("Assumed")), {join(conditions, "; "), report::Tone::faint}});
+  return lay_out_block(page, report::Section().add(table).add(lines), column, call_request);
 }
 
 }  // namespace nines::gui

@@ -7,6 +7,7 @@
 #include <QMessageBox>
 #include <QVBoxLayout>
 
+#include "gui/document/problem_text.hpp"
 #include "gui/live/figure_text.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/result_summary.hpp"
@@ -350,9 +351,12 @@ void ResultsPage::update_summary() {
     if (snapshot_.summaries && starts_by_itself_) controls.fixes = &fixes_;
   }
   fixes_.set_active(controls.fixes != nullptr && current_view_ == View::summary);
-  const QString note = !document_.validated_topology()
+  const LoadResult& design = document_.load_result();
+  const QString note = design.topology ? QString()
+                       : design.errors.empty() || document_.displayed_topology().components.empty()
                            ? tr("There is no design without errors to simulate yet.")
-                           : QString();
+                           : tr("Correct this in the Design tab first: %1")
+                                 .arg(problem_message(design, design.errors.front()));
   summary_view_->set_layout_callback(
       [this, snapshot = snapshot_, controls, note](PaintedPage& page) {
         if (snapshot.has_estimates()) {

@@ -53,11 +53,13 @@ StudiesPage::StudiesPage() {
   auto* const splitter = new QSplitter(Qt::Vertical);
   splitter->addWidget(chart_view_);
   splitter->addWidget(table_);
-  splitter->setSizes({5000, 1000});
+  splitter->setSizes({5000, 2400});
   auto* const content = new QVBoxLayout(content_);
   content->setContentsMargins(0, 0, 0, 0);
   answer_->setObjectName("study-answer");
   answer_->setWordWrap(true);
+  outdated_->setWordWrap(true);
+  content->addWidget(outdated_);
   content->addWidget(answer_);
   content->addLayout(choices);
   content->addWidget(splitter, 1);
@@ -93,8 +95,8 @@ QLayout* StudiesPage::make_toolbar() {
   progress_->setFixedSize(120, kSpacing);
   row->addWidget(title_, 1);
   row->addWidget(progress_);
-  for (QWidget* const button :
-       {examples_button_, open_button_, save_button_, export_button_, stop_button_, new_button_})
+  for (QWidget* const button : {examples_button_, open_button_, save_button_, export_button_,
+                                stop_button_, rerun_button_, new_button_})
     row->addWidget(button);
   connect(open_button_, &QPushButton::clicked, this, [this] {
     const QString path =
@@ -107,6 +109,7 @@ QLayout* StudiesPage::make_toolbar() {
   });
   connect(new_button_, &QPushButton::clicked, this,
           [this] { Q_EMIT new_study_requested(new_button_); });
+  connect(rerun_button_, &QPushButton::clicked, this, [this] { Q_EMIT rerun_requested(*varied_); });
   connect(export_button_, &QPushButton::clicked, this, &StudiesPage::prompt_export);
   examples_button_->setCheckable(true);
   connect(examples_button_, &QPushButton::clicked, this, &StudiesPage::update_toolbar);
@@ -143,16 +146,21 @@ void StudiesPage::open(const QString& path) {
   if (!confirm_discard_results()) return;
   exported_design_count_ = 0;
   examples_button_->setChecked(false);
-  is_unsaved_sweep_ = false;
+  varied_.reset();
   is_sqlite_file(to_utf8(path)) ? job_.watch(path) : job_.run(load_study_file(to_utf8(path)));
 }
 
-void StudiesPage::run_sweep(LoadedStudy sweep) {
+void StudiesPage::run_sweep(LoadedStudy sweep, const VariedValue& varied) {
   if (!confirm_discard_results()) return;
   exported_design_count_ = 0;
   examples_button_->setChecked(false);
-  is_unsaved_sweep_ = true;
+  varied_ = varied;
   job_.run(std::move(sweep));
+}
+
+void StudiesPage::set_open_design(LazilyCompiledTopologyPtr design) {
+  open_design_ = std::move(design);
+  if (varied_) update_toolbar();
 }
 
 void StudiesPage::update_toolbar() {
@@ -185,7 +193,14 @@ void StudiesPage::update_toolbar() {
   open_button_->setText(results_ ? tr("Open…") : tr("Open a study or store…"));
   new_button_->setText(tr("New study…"));
   save_button_->setText(tr("Save as a study…"));
-  save_button_->setVisible(is_unsaved_sweep_);
+  save_button_->setVisible(varied_.has_value());
+  rerun_button_->setText(tr("Run again…"));
+  rerun_button_->setVisible(varied_ && !job_.is_running());
+  outdated_->setText(tr("The open design has changed. These figures are of the earlier one."));
+  outdated_->setVisible(
+      varied_ && results_ &&
+      (!open_design_ ||
+       open_design_->input_hash != results_->loaded->base_topology->topology->input_hash));
   export_button_->setText(tr("Export…"));
   export_button_->setVisible(results_ != nullptr);
   stop_button_->setText(job_.is_running() ? tr("Stop") : tr("Resume"));
@@ -268,10 +283,23 @@ void StudiesPage::update_chart() {
     y_box_->setVisible(view.y_factor.has_value());
     shown_chart_ = report::make_sweep_chart(results_->study(), results_->columns.at(view.measure),
                                             view, ui_language());
+    if (!shown_chart_.chart.lines.empty()) add_slo_line();
     if (view.kind != report::SweepChartKind::tornado)
       answer_->setText(to_qstring(sweep_answer(ui_localiser(), *results_, view, shown_chart_)));
   }
   chart_view_->show_chart(shown_chart_.chart);
+}
+
+/// An SLO for service hours, or for each window, has no place on the axis of a year.
+void StudiesPage::add_slo_line() {
+  const LazilyCompiledTopologyPtr& design = results_->loaded->base_topology->topology;
+  if (!design || measure().key != "downtime_per_year_s") return;
+  const Objectives& objectives = design->objectives;
+  const std::optional<double> slo =
+      objectives.overrides_of(measure().subject).with_defaults(objectives.defaults).availability;
+  if (!slo || *slo == 1.0 || objectives.service_hours || objectives.window_s) return;
+  shown_chart_.chart.reference_lines.push_back(
+      {"SLO " + ui_localiser().exact_percent(*slo), (1.0 - *slo) * kYear_s});
 }
 
 std::optional<std::size_t> StudiesPage::design_at(QPoint chart_position) const {

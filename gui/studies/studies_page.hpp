@@ -10,6 +10,7 @@
 #include <QTableView>
 
 #include "gui/charts/chart_view.hpp"
+#include "gui/forms/vary_dialog.hpp"
 #include "gui/studies/study_job.hpp"
 #include "gui/studies/study_table_model.hpp"
 #include "gui/style/style.hpp"
@@ -26,7 +27,9 @@ class StudiesPage final : public QWidget {
   /// Shows a store, or runs a study file. Neither file is changed.
   void open(const QString& path);
   /// Runs a study that has no file yet.
-  void run_sweep(LoadedStudy sweep);
+  void run_sweep(LoadedStudy sweep, const VariedValue& varied);
+  /// A sweep of another design is marked as out of date.
+  void set_open_design(LazilyCompiledTopologyPtr design);
   /// Returns true if the results may go: none are unsaved, or the user saves or gives them up.
   bool confirm_discard_results();
   /// Asks what to do with unsaved results. Tests replace it.
@@ -39,6 +42,7 @@ class StudiesPage final : public QWidget {
  Q_SIGNALS:
   /// `anchor` is the button below which to offer the inputs.
   void new_study_requested(QWidget* anchor);
+  void rerun_requested(const nines::gui::VariedValue& varied);
   void open_design_requested(const QString& yaml, const QString& file_name);
   void status_message(const QString& text);
 
@@ -56,6 +60,7 @@ class StudiesPage final : public QWidget {
   void update_choices();
   void update_table();
   void update_chart();
+  void add_slo_line();
   StoredResults::Measure measure() const;
   std::optional<std::size_t> design_at(QPoint chart_position) const;
   void open_design(std::size_t design);
@@ -69,6 +74,8 @@ class StudiesPage final : public QWidget {
   ThemedLabel* status_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   QProgressBar* progress_ = new QProgressBar;
   QPushButton* new_button_ = make_button(ButtonRole::primary, "study-new");
+  QPushButton* rerun_button_ = make_button(ButtonRole::outline, "study-rerun");
+  ThemedLabel* outdated_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
   QPushButton* open_button_ = make_button(ButtonRole::link, "study-open");
   QPushButton* save_button_ = make_button(ButtonRole::link, "study-save");
   QPushButton* export_button_ = make_button(ButtonRole::normal, "study-export");
@@ -89,7 +96,8 @@ class StudiesPage final : public QWidget {
   std::vector<StoredResults::Measure> measures_;          ///< the entries of `measure_box_`
   std::optional<StoredResults::Measure> chosen_measure_;  ///< nullopt: the most interesting one
   std::size_t selected_design_ = 0;
-  bool is_unsaved_sweep_ = false;
+  std::optional<VariedValue> varied_;  ///< set for a sweep that has no file
+  LazilyCompiledTopologyPtr open_design_;
   std::size_t exported_design_count_ = 0;  ///< finished when the figures were last exported
   report::SweepChart shown_chart_;
   StudyJob job_;

@@ -799,10 +799,6 @@
         <translation>셀 지우기</translation>
     </message>
     <message>
-        <source>Remove the row</source>
-        <translation>행 제거</translation>
-    </message>
-    <message>
         <source>+ Add</source>
         <translation>+ 추가</translation>
     </message>
@@ -933,6 +929,42 @@
     <message>
         <source>%1 bays</source>
         <translation>베이 %1개</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number.</source>
+        <translation>숫자가 아닙니다: “%1”</translation>
+    </message>
+    <message>
+        <source>“%1” may be a fraction or a percentage. Type it with %.</source>
+        <translation>비율인지 백분율인지 알 수 없습니다: “%1”. % 기호를 붙여 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Left out, as sums or for lack of a name or a size: %1.</source>
+        <translation>합계이거나 이름 또는 사양이 없어 뺀 행: %1.</translation>
+    </message>
+    <message>
+        <source>Not in your rows, and so assumed: %1. Please check them.</source>
+        <translation>붙여 넣은 행에 없어 가정한 값: %1. 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Your quotes replace the placeholders %1.</source>
+        <translation>새 견적으로 대체한 임시 견적: %1.</translation>
+    </message>
+    <message>
+        <source>%1 vCPUs for each core</source>
+        <translation>코어당 vCPU %1개</translation>
+    </message>
+    <message>
+        <source>The rows have %1 cells, and the table has %2 columns. Copy them with their line of headers.</source>
+        <translation>행의 칸은 %1개인데 표의 열은 %2개입니다. 머리글 줄과 함께 복사하세요.</translation>
+    </message>
+    <message>
+        <source>Remove the selected rows</source>
+        <translation>선택한 행 삭제</translation>
+    </message>
+    <message>
+        <source>These rows still count: %1. Press Delete to remove them.</source>
+        <translation>다음 행도 수요에 들어갑니다: %1. 지우려면 Delete를 누르세요.</translation>
     </message>
 </context>
 <context>
@@ -2000,10 +2032,6 @@
         <translation>변경별 효과와 비용</translation>
     </message>
     <message>
-        <source>From before to after</source>
-        <translation>달라진 점</translation>
-    </message>
-    <message>
         <source>Save the report</source>
         <translation>보고서 저장</translation>
     </message>
@@ -2418,10 +2446,6 @@
         <translation>검토하기</translation>
     </message>
     <message>
-        <source>Trying changes…</source>
-        <translation>여러 변경을 시험하는 중…</translation>
-    </message>
-    <message>
         <source>No change that nines tried is worth making.</source>
         <translation>시험한 변경 중에는 효과가 충분한 것이 없습니다.</translation>
     </message>
@@ -2436,6 +2460,14 @@
     <message>
         <source>Show them</source>
         <translation>펼치기</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>가정</translation>
+    </message>
+    <message>
+        <source>nines is trying changes.</source>
+        <translation>변경을 시험하고 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2975,6 +3007,10 @@
     <message>
         <source>Show</source>
         <translation>보기</translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>정상</translation>
     </message>
 </context>
 <context>
@@ -3873,6 +3909,10 @@
         <source>There is no design without errors to simulate yet.</source>
         <translation>시뮬레이션할 수 있는 오류 없는 설계가 아직 없습니다.</translation>
     </message>
+    <message>
+        <source>Correct this in the Design tab first: %1</source>
+        <translation>먼저 설계 탭에서 고치세요: %1</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::ReviewPage</name>
@@ -4565,6 +4605,14 @@
     <message>
         <source>New study…</source>
         <translation>새 스터디…</translation>
+    </message>
+    <message>
+        <source>Run again…</source>
+        <translation>다시 실행…</translation>
+    </message>
+    <message>
+        <source>The open design has changed. These figures are of the earlier one.</source>
+        <translation>열려 있는 설계가 바뀌었습니다. 이 수치는 이전 설계의 것입니다.</translation>
     </message>
 </context>
 <context>

@@ -62,6 +62,7 @@ void Appearance::set_text_size_percent(int percent) {
   set_text_scale(
       std::max(percent / 100.0, workspace_.panels.is_presenting ? kMinPresentationTextScale : 1.0));
   status_bar_.apply_text_scale();
+  Q_EMIT workspace_.view_changed();
   notify_appearance_changed(window_);
   workspace_.panels.resize_panels();
   workspace_.design.canvas.refit_if_auto_fit();

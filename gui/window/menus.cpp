@@ -98,6 +98,10 @@ void Menus::add_toolbar() {
     button->setAutoRaise(true);
     button->setDefaultAction(actions_.by_name().at(name));
     row->addWidget(button);
+    // With large text, the buttons of the plan need their room.
+    connect(&workspace_, &Workspace::view_changed, button, [this, button] {
+      button->setVisible(workspace_.current_page() != Page::plan || text_scale() <= 1.5);
+    });
   }
   row->addWidget(&workspace_.plan.export_buttons);
   connect(&workspace_, &Workspace::view_changed, this, [this] {

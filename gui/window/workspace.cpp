@@ -95,10 +95,6 @@ void Workspace::connect_comparisons() {
 }
 
 void Workspace::connect_studies() {
-  const auto run = [this](LoadedStudy sweep) {
-    studies.run_sweep(std::move(sweep));
-    show_page(Page::studies);
-  };
   const auto has_design = [this] {
     commit_pending_edits();
     if (!document_.validated_topology()) {
@@ -108,8 +104,18 @@ void Workspace::connect_studies() {
     return document_.validated_topology() != nullptr;
   };
   const auto vary = [=, this](const VariedValue& value) {
-    if (has_design()) ask_for_sweep(window_, document_.load_result(), value, run);
+    if (!has_design()) return;
+    ask_for_sweep(window_, document_.load_result(), value,
+                  [this, value](LoadedStudy sweep, const LevelRange& range) {
+                    VariedValue varied = value;
+                    varied.range = range;
+                    studies.run_sweep(std::move(sweep), varied);
+                    show_page(Page::studies);
+                  });
   };
+  connect(&studies, &StudiesPage::rerun_requested, this, vary);
+  connect(&document_, &Document::changed, &studies,
+          [this] { studies.set_open_design(document_.validated_topology()); });
   // Queued, because a pending edit rebuilds the form whose menu sends the signal.
   connect(&design.short_form, &ShortPropertyForm::vary_requested, this, vary, Qt::QueuedConnection);
   connect(&design.property_sheet, &PropertySheet::vary_requested, this, vary, Qt::QueuedConnection);

@@ -283,6 +283,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
     items.setCurrentIndex(items.model()->index(command_args_[1].toInt() % rows, 0));
     if (!items.currentIndex().isValid()) throw std::runtime_error("the row is a heading");
     if (command_args_.value(2) == "activate") Q_EMIT items.activated(items.currentIndex());
+    if (command_args_.value(2) == "click") Q_EMIT items.clicked(items.currentIndex());
     if (command_args_.value(2) == "write")
       items.model()->setData(items.currentIndex(), command_args_[3]);
   }

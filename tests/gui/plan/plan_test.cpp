@@ -187,9 +187,68 @@ TEST_F(PurchasePlanning, PastedQuotesAreMatchedByTheirHeadersAndCompete) {
   EXPECT_EQ(cell("quotes", "small", "Price").text(), "ask");
   EXPECT_TRUE(contains_text(page(), "Columns that were not used: Vendor."));
   EXPECT_EQ(document().undo_stack().count(), 1);
+  EXPECT_TRUE(contains_text(page(), "Your quotes replace the placeholders large."));
+  wait_until_idle();
+  EXPECT_FALSE(plan_text().contains("Dell-R660")) << "a price is still marked";
+  type(cell("quotes", "small", "Price"), "9000");
   stop_at_recommendation();
   EXPECT_TRUE(plan_text().contains("4 × Dell-R660")) << plan_text();
-  EXPECT_EQ(page().purchase_analysis(), nullptr) << "a price is still marked";
+}
+
+TEST_F(PurchasePlanning, SumsAndShippingAreNoQuotesAndARepeatedNameIsTwo) {
+  window().open_library_topology("web-tier");
+  window().show_page(Page::plan);
+  paste("quotes",
+        "Server\tReq/s\tPrice\t\t\nR360\t3000\t3000\t\t\nR360\t3000\t3900\nShipping\t\t250\n"
+        "Total\t6000\t7150\n");
+  EXPECT_EQ(cell("quotes", "R360", "Price").text(), "3,000");
+  EXPECT_EQ(cell("quotes", "R360-2", "Price").text(), "3,900");
+  EXPECT_EQ(visible<QTableWidget>("quotes").rowCount(), 3) << "with the balancer";
+  EXPECT_TRUE(contains_text(page(), "size: Shipping, Total."));
+  EXPECT_TRUE(contains_text(page(), "assumed: A year 900."));
+  EXPECT_FALSE(contains_text(page(), "not used"));
+}
+
+TEST_F(PurchasePlanning, PastedCellsAreNeverGuessedAt) {
+  window().open_library_topology("extend-cluster");
+  window().show_page(Page::plan);
+  paste("quotes", "R760\t32\t512\t9900\n");
+  EXPECT_TRUE(contains_text(page(), "Copy them with their line of headers."));
+  EXPECT_EQ(document().undo_stack().count(), 0);
+  paste("quotes", "Model\tCores\tRAM (TB)\tPrice\nR760\t32\t1,5\t9900\n");
+  EXPECT_EQ(cell("quotes", "R760", "Memory").text(), "1.5 TB");
+  EXPECT_EQ(cell("quotes", "R760", "vCPUs").text(), "128");
+  EXPECT_TRUE(contains_text(page(), "4 vCPUs for each core"));
+  paste("demand", "VM\tQty\tGrowth\nsql\t2\t0.1\n");
+  EXPECT_TRUE(contains_text(page(), "may be a fraction or a percentage"));
+}
+
+TEST_F(PurchasePlanning, TheDemandOfAStarterCanBeReplaced) {
+  window().open_library_topology("extend-cluster");
+  window().show_page(Page::plan);
+  paste("demand", "VM\tvCPU\tRAM (GB)\tDisk (GB)\tQty\tGrowth\nweb\t2\t4\t50\t20\t10%\n");
+  auto& demand = visible<QTableWidget>("demand");
+  EXPECT_TRUE(design_contains("through: web")) << "its guests must count";
+  EXPECT_TRUE(contains_text(page(), "These rows still count: office, database."));
+  demand.actions().back()->trigger();
+  ASSERT_EQ(demand.rowCount(), 1) << document().text();
+  EXPECT_EQ(demand.item(0, 0)->text(), "web");
+  stop_at_recommendation();
+  EXPECT_TRUE(plan_text().contains("Order nothing")) << plan_text();
+
+  window().open_library_topology("web-tier");
+  window().show_page(Page::plan);
+  paste("demand", "Service\tPeak req/s\tGrowth\nstore\t12000\t0%\n");
+  EXPECT_EQ(cell("demand", "store", "Reads").text(), "12000/s");
+}
+
+TEST_F(PurchasePlanning, OnlyPricesThatArePaidCountAsPlaceholdersAndFreePartsAreOrdered) {
+  window().open_library_topology("web-tier");
+  window().show_page(Page::plan);
+  paste("quotes", "Name\tReq/s\tPrice\tA year\nR360\t3000\t3000\t100\nbalancer\t\t0\t\n");
+  stop_at_recommendation();
+  EXPECT_TRUE(plan_text().contains("2 × balancer")) << plan_text();
+  EXPECT_FALSE(plan_text().contains("placeholder prices")) << plan_text();
 }
 
 TEST_F(PurchasePlanning, EachChangeThatIsOfferedForASmallBudgetLeadsToAnOrder) {

@@ -25,7 +25,6 @@ class PurchaseWalkthrough : public UserInputTest {
     const QListWidgetItem* const pair = palette.findItems("Database pair", Qt::MatchExactly).at(0);
     QTest::mouseClick(palette.viewport(), Qt::LeftButton, {},
                       palette.visualItemRect(pair).center());
-    QTest::keyClick(&palette, Qt::Key_Return);
     type("Writes", "20/s");
     type("Lag", "2s");
   }
@@ -83,7 +82,7 @@ TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign
       QTextDocumentFragment::fromHtml(read_file_bytes(path_in_home("purchase.html")))
           .toPlainText()
           .replace(QChar(0xA0), ' ');
-  EXPECT_TRUE(plan_text().contains("2 db with replication to an in-sync set")) << plan_text();
+  EXPECT_TRUE(plan_text().contains("replicate db to an in-sync set")) << plan_text();
   for (const QString& text :
        {QString("2 db with replication to an in-sync set"), QString("asynchronous replication"),
         QString("99.99 %"), QString("8,000 EUR"), QString("14,000 EUR"), QString("Signature")})
@@ -102,13 +101,13 @@ TEST_F(PurchaseWalkthrough, FromTheStartPageToAnOrderList) {
   EXPECT_TRUE(design_contains("buy: quote"));
   stop_at_recommendation();
 
-  // 130 TB grow to 209 TB, which need 262 TB usable. RAID-Z2 gets 82 % out of 14 × 24 TB.
-  EXPECT_TRUE(plan_text().contains("14 × hdd-24")) << plan_text();
+  // 130 TB grow to 209 TB, which need 262 TB usable. Two sets of 6+2 disks hold 273 TB.
+  EXPECT_TRUE(plan_text().contains("16 × hdd-24")) << plan_text();
   const QTemporaryDir folder;
   QFile order(folder.filePath("order.csv"));
   window().plan_page().save_order(order.fileName());
   ASSERT_TRUE(order.open(QIODevice::ReadOnly));
-  EXPECT_TRUE(order.readAll().contains("hdd-24,14,0,false,400"));
+  EXPECT_TRUE(order.readAll().contains("hdd-24,16,0,false,400"));
 }
 
 }  // namespace

@@ -122,6 +122,41 @@ objectives: {availability: 99.999 %}
   const QString answer = visible<QLabel>("study-answer").text();
   EXPECT_TRUE(answer.startsWith("The objectives are met if number of web is 3 or more."))
       << to_utf8(answer);
+  ASSERT_EQ(page().shown_chart().chart.reference_lines.size(), 1U);
+  EXPECT_NEAR(page().shown_chart().chart.reference_lines[0].axis_value, 315.4, 0.5);
+
+  const auto is_marked_as_outdated = [&] {
+    return std::ranges::any_of(page().findChildren<QLabel*>(), [](const QLabel* label) {
+      return label->isVisible() && label->text().contains("The open design has changed");
+    });
+  };
+  EXPECT_FALSE(is_marked_as_outdated());
+  document().apply_edit("Edit", [](EditableDocument& edit) {
+    return edit.set({"components", "web-[1..2]", "mttr"}, "1h");
+  });
+  EXPECT_TRUE(is_marked_as_outdated());
+  page().ask_about_results = [] { return QMessageBox::Discard; };
+  click("study-rerun");
+  QTest::keyClick(&visible("vary-to"), Qt::Key_Return);
+  QTest::qWait(1);
+  wait_until_idle();
+  EXPECT_FALSE(is_marked_as_outdated());
+  EXPECT_TRUE(visible<QLabel>("study-answer").text().contains("is 2 or more"));
+}
+
+TEST_F(StudiesInGui, AValueOfTheCatalogueCanBeVaried) {
+  document().open_text_as_unmodified(
+      "nines: 1\ncomponents: {a: {part: server-x86}}\nservices: {shop: {through: a}}\n",
+      "shop.yaml");
+  window().show_page(Page::studies);
+  click("study-new");
+  type("list-search", "hardware time to repair");
+  QTest::keyClick(&visible("vary-to"), Qt::Key_Return);
+  QTest::qWait(1);
+  wait_until_idle();
+  const auto& points = page().shown_chart().points;
+  ASSERT_EQ(points.size(), 5U);
+  EXPECT_NEAR(points.back().y / points.front().y, 16.0, 3.0);
 }
 
 TEST_F(StudiesInGui, AFailureRateOfAGroupIsEditedAndVariedForAllMembers) {
