@@ -73,13 +73,13 @@ void FailedRequestAttribution::count_in_flight_failures(double t_s) {
   in_flight_failures_.clear();
 }
 
-void FailedRequestAttribution::record_incident(const FailingRequests& load, EventSourceId event,
+void FailedRequestAttribution::record_incident(std::size_t service, const IncidentKey* combination,
+                                               EventSourceId event,
                                                IncidentRecord::Quantity quantity, double value) {
-  if (!ledger_.records_incidents() || ledger_.system.services[load.service].parent_service_index)
-    return;
-  ledger_.service_totals[load.service].incidents.push_back(
-      {load.combination != nullptr ? load.combination : ledger_.incident_keys.of_event(event),
-       quantity, value, counting_.sampling_weight});
+  if (!ledger_.records_incidents() || ledger_.system.services[service].parent_service_index) return;
+  ledger_.service_totals[service].incidents.push_back(
+      {combination != nullptr ? combination : ledger_.incident_keys.of_event(event), quantity,
+       value, counting_.sampling_weight});
 }
 
 void FailedRequestAttribution::add_partial_downtime(const FailingRequests& load,
@@ -94,8 +94,8 @@ void FailedRequestAttribution::add_partial_downtime(const FailingRequests& load,
   totals.downtime_by_cause[part.root_fault] += counting_.sampling_weight * downtime_s;
   totals.downtime_by_cut_set[cut_set_of_partial_outage(*ledger_.system.model, part.root_fault)] +=
       counting_.sampling_weight * downtime_s;
-  record_incident(load, EventSourceId(part.root_fault), IncidentRecord::Quantity::downtime,
-                  downtime_s);
+  record_incident(load.service, load.combination, EventSourceId(part.root_fault),
+                  IncidentRecord::Quantity::downtime, downtime_s);
 }
 
 void FailedRequestAttribution::time_impairment(FailingRequests& load, double t_s,
@@ -103,9 +103,12 @@ void FailedRequestAttribution::time_impairment(FailingRequests& load, double t_s
   const std::optional<double> length_s = load.impairment.update(t_s, is_impaired);
   if (length_s && counting_.sampling_weight > 0 &&
       load.counted.largest_cause() != kNone<EventSourceId>) {
-    record_incident(load, load.counted.largest_cause(),
+    record_incident(load.service, load.longest_combination, load.counted.largest_cause(),
                     IncidentRecord::Quantity::partial_outage_length, *length_s);
   }
+  if (is_impaired) return;
+  load.longest_state_s = 0.0;
+  load.longest_combination = nullptr;
 }
 
 void FailedRequestAttribution::on_run_begin() {
@@ -113,6 +116,8 @@ void FailedRequestAttribution::on_run_begin() {
     load.failed.reset();
     load.partial_share = 0.0;
     load.impairment = {};
+    load.longest_state_s = 0.0;
+    load.longest_combination = nullptr;
   }
 }
 
@@ -129,7 +134,8 @@ void FailedRequestAttribution::copy_from(const FailedRequestAttribution& other) 
   failing_requests_by_service_ = other.failing_requests_by_service_;
   counted_until_s_ = other.counted_until_s_;
   for (FailingRequests& load : failing_requests_by_service_) {
-    load.counted_failures_per_s = 0.0;
+    load.counted_failures_per_s = load.longest_state_s = 0.0;
+    load.longest_combination = nullptr;
     load.impairment = {};
   }
 }
@@ -198,7 +204,7 @@ void FailedRequestAttribution::end_instant(double t_s) {
 void FailedRequestAttribution::accumulate_failed_requests(double t_s) {
   const double from_s = std::exchange(counted_until_s_, t_s);
   const double elapsed_s = t_s - from_s;
-  for (const FailingRequests& load : failing_requests_by_service_) {
+  for (FailingRequests& load : failing_requests_by_service_) {
     if (load.partial_share * elapsed_s > 0) {
       outages_.spend_error_budget(
           load.service, load.partial_share * outages_.time_in_service_hours_s(from_s, t_s),
@@ -214,7 +220,12 @@ void FailedRequestAttribution::accumulate_failed_requests(double t_s) {
           counting_.sampling_weight * requests * part.share / load.counted.total();
       if (load.is_degraded) add_partial_downtime(load, part, from_s, t_s);
     }
-    if (load.is_degraded) totals.degraded_time_s += counting_.sampling_weight * elapsed_s;
+    if (!load.is_degraded) continue;
+    totals.degraded_time_s += counting_.sampling_weight * elapsed_s;
+    if (load.counted.total() > kOutageShare && elapsed_s > load.longest_state_s) {
+      load.longest_state_s = elapsed_s;
+      load.longest_combination = load.combination;
+    }
   }
 }
 

@@ -57,6 +57,9 @@ class FailedRequestAttribution {
     FailedShare counted = {};
     const IncidentKey* combination = nullptr;  ///< null while one event explains the failures
     bool is_degraded = false;                  ///< requests fail although the service is up
+    /// The longest state of the partial outage, whose combination the outage counts for.
+    double longest_state_s = 0.0;
+    const IncidentKey* longest_combination = nullptr;
   };
   struct InFlightFailure {
     std::size_t service = 0;
@@ -66,7 +69,7 @@ class FailedRequestAttribution {
   void count_in_flight_failures(double t_s);
   void add_partial_downtime(const FailingRequests& load, const FailedShare::Part& part,
                             double from_s, double to_s);
-  void record_incident(const FailingRequests& load, EventSourceId event,
+  void record_incident(std::size_t service, const IncidentKey* combination, EventSourceId event,
                        IncidentRecord::Quantity quantity, double value);
   void time_impairment(FailingRequests& load, double t_s, bool is_impaired);
   CauseTime cause_time_while_service_up(FailingRequests& load, bool has_started_failing,

@@ -54,6 +54,18 @@ objectives: {rpo: 85s}
   EXPECT_NEAR(number_at(result, "/objectives/rpo_s/met_probability/value"), 0.951, 0.011);
 }
 
+TEST(Incidents, CountAnOverloadForItsFailuresAlthoughItOutlastsThem) {
+  // The load needs seven of eight servers. A repaired one must first pass its health checks.
+  const auto pair = row_of(result_of(R"(components:
+  "web-[1..8]": {capacity: 1500/s, failures: {crash: {mttf: 1y, mttr: 10h}}}
+groups: {web: {policy: active_active, members: web-*, detection: health_check}}
+services: {shop: {through: web, workload: {reads: 10000/s}}}
+)"),
+                           "2 × web-* crash");
+  const double per_year = 8 * 7 * 10.0 / 8760;
+  EXPECT_NEAR(number_at(pair, "/frequency/value"), per_year, 0.2 * per_year);
+}
+
 TEST(Incidents, DescribeAFireHoweverRareItIs) {
   for (const double years : {1e2, 1e7}) {
     const auto fire = row_of(
