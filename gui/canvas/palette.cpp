@@ -134,6 +134,8 @@ void Palette::populate() {
   add_kind(tr("Users"), "client");
   add_kind(tr("Server"), "node");
   add_kind(tr("Switch"), "switch");
+  add_kind(tr("Load balancer"), "load_balancer");
+  add_kind(tr("Internet line"), "wan");
   entries.add_template(tr("Database"), "database", "storage",
                        tr("One server. Make it redundant to get a replica."));
   entries.add_template(tr("Cache"), "cache", "stream",

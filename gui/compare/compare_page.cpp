@@ -112,7 +112,9 @@ void ComparePage::update_designs() {
     const auto chosen = std::ranges::find(designs, side.chosen_id, &DesignChoice::id);
     return chosen != designs.end() ? *chosen : designs.empty() ? DesignChoice() : designs[usual];
   };
-  const DesignChoice before = choose(before_, 0);
+  // The first version of a design that was drawn here is only its first few parts.
+  const bool is_drawn_here = versions > 2 && history_.versions().front().first_undo_index > 0;
+  const DesignChoice before = choose(before_, is_drawn_here ? versions - 2 : 0);
   const DesignChoice after = choose(after_, (versions > 1 ? versions : designs.size()) - 1);
   if (before.topology != before_.design.topology || after.topology != after_.design.topology) {
     before_ = {before_.chosen_id};

@@ -104,6 +104,7 @@ class ShortPropertyForm final : public QScrollArea {
   bool write_availability(EditableDocument& edit, const KeyPath& path, const std::string& component,
                           const std::string& typed);
   void add_heading_of_failure_modes();
+  void add_button_for_new_mode(const TopologyComponent& component, const KeyPath& path);
   void add_failure_rows(const TopologyComponent& component, const KeyPath& path);
   void add_group_failure_rows(const TopologyGroup& group);
   /// Returns the members of a group if `path` is a key of theirs in the group's form; else none.

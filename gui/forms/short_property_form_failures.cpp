@@ -222,12 +222,12 @@ void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, con
             return (own.is_explicit(key) ? to_qstring(own.at(key).source_text) : QString()) !=
                    source_text;
           });
-      QLineEdit* const field = make_line_edit(
-          key_path, to_qstring(mode.name.name + " " + key), is_mixed ? QString() : source_text,
-          is_mixed ? QString()
-          : key == "availability" && document_.validated_topology()
-              ? implied_mttf_text(component, mode.name.name)
-              : format_mean(mode.settings, key));
+      const bool is_implied = key == "availability" && document_.validated_topology();
+      const QString mean = is_implied ? implied_mttf_text(component, mode.name.name)
+                                      : format_mean(mode.settings, key);
+      QLineEdit* const field =
+          make_line_edit(key_path, to_qstring(mode.name.name + " " + key),
+                         is_mixed ? QString() : source_text, is_mixed ? QString() : mean);
       if (is_mixed) field->setPlaceholderText(tr("Mixed"));
       grid_->addWidget(field, row, column++);
       if (!is_mixed) citations << citation_of(document_.displayed_topology(), mode.settings, key);
@@ -241,6 +241,11 @@ void ShortPropertyForm::add_failure_rows(const TopologyComponent& component, con
     add_note(citations.isEmpty() ? QString() : tr("Source: %1").arg(short_citations.join("; ")))
         ->setToolTip("<p>" + citations.join('\n').toHtmlEscaped().replace('\n', "<p>"));
   }
+  add_button_for_new_mode(component, path);
+}
+
+void ShortPropertyForm::add_button_for_new_mode(const TopologyComponent& component,
+                                                const KeyPath& path) {
   QPushButton* const add_mode_button = make_button(ButtonRole::link, "add-failure");
   add_mode_button->setText(tr("Add failure mode"));
   grid_->addWidget(add_mode_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);

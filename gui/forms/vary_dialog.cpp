@@ -18,9 +18,11 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/searchable_list.hpp"
 #include "gui/style/style.hpp"
+#include "gui/style/typed_values.hpp"
 #include "studies/sweeps/definition/perturbation.hpp"
 #include "studies/sweeps/design_cache.hpp"
 #include "topologies/editing/changes/tiers.hpp"
+#include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
@@ -36,14 +38,20 @@ std::string nominal_text(QString text) {
   return to_utf8(text.remove(kRemark).trimmed());
 }
 
-/// A distribution keeps its shape, so its range is one of factors.
-bool is_distribution_text(const std::string& text) {
-  return text.ends_with(')') && scale_durations(text, 2.0) != text;
+/// A distribution is varied by its mean, and keeps its shape. Returns nullopt for any other text.
+std::optional<double> mean_of_distribution(const std::string& text) {
+  if (!text.ends_with(')') || scale_durations(text, 2.0) == text) return std::nullopt;
+  const DistributionPtr distribution = parse_distribution(text, [](const auto&...) {
+                                         return FileReader::result_type();
+                                       }).distribution;
+  const double mean_s = distribution ? distribution->mean() : 0.0;
+  return mean_s > 0 && std::isfinite(mean_s) ? std::optional(mean_s) : std::nullopt;
 }
 
 /// Suggests a range around `text`, in its unit.
 LevelRange suggested_range(const std::string& text) {
-  if (is_distribution_text(text)) return {"0.25", "4", 5, true};
+  if (const std::optional<double> mean_s = mean_of_distribution(text))
+    return suggested_range(in_file_notation(to_qstring(ui_localiser().rough_duration(*mean_s))));
   const std::size_t length = number_prefix_length(text);
   const double number = parse_number(text.substr(0, length)).value.value_or(0.0);
   const auto in_unit = [&](double x) { return fmt::format("{:g}{}", x, text.substr(length)); };
@@ -85,12 +93,13 @@ std::vector<std::string> rounded_levels(const LevelRange& range) {
 
 std::string levels_yaml(const std::string& text, const LevelRange& range) {
   std::string problem, hint;
-  if (is_distribution_text(text) && parse_number(range.from).value) {
-    const std::vector<std::string> factors = expand_range(range, problem, hint);
+  const std::optional<double> mean_s = mean_of_distribution(text);
+  const std::vector<std::string> means = expand_range(range, problem, hint);
+  if (mean_s && !means.empty() && parse_quantity(range.from, Dimension::duration).value) {
     return "values: [" +
-           join(factors, ", ",
-                [&](const std::string& factor) {
-                  return double_quoted(scale_durations(text, parse_si_value(factor).value_or(1.0)));
+           join(means, ", ",
+                [&](const std::string& mean) {
+                  return double_quoted(scale_durations(text, *parse_si_value(mean) / *mean_s));
                 }) +
            "]";
   }
@@ -151,7 +160,7 @@ Message sweep_error(const LoadedStudy& sweep) {
 void add_vary_action(QMenu& menu, const VariedValue& value,
                      const std::function<void(const VariedValue&)>& on_chosen) {
   const std::string text = nominal_text(value.text);
-  if (parse_si_value(text) || is_distribution_text(text))
+  if (parse_si_value(text) || mean_of_distribution(text))
     menu.addAction(Sweep::tr("Vary this…"), &menu, [value, on_chosen] { on_chosen(value); });
 }
 
@@ -165,14 +174,21 @@ void ask_for_input_to_vary(QWidget& anchor, const LoadResult& design,
   for (NumericModelInput input : design.topology->resolved_document->inputs_in_use()) {
     const std::string text = nominal_text(to_qstring(input.text_as_written));
     input.key_path = path_of_series(input.key_path);
-    const QString name = to_qstring(input.display_name()).replace('_', ' ');
-    if ((parse_si_value(text) || is_distribution_text(text)) &&
+    const QString name = to_qstring(input.display_name())
+                             .replace('_', ' ')
+                             .remove("-*")
+                             .replace(QRegularExpression("\\bmttr$"), "MTTR")
+                             .replace(QRegularExpression("\\bmttf$"), "MTTF");
+    if ((parse_si_value(text) || mean_of_distribution(text)) &&
         !std::ranges::contains(values, name, &VariedValue::name))
       values.push_back({name, paths_to_set(design, input.key_path), to_qstring(text)});
   }
   QStringList labels;
-  for (const VariedValue& value : values)
-    labels << (value.text.isEmpty() ? value.name : value.name + ": " + value.text);
+  for (const VariedValue& value : values) {
+    const std::optional<double> mean_s = mean_of_distribution(to_utf8(value.text));
+    const QString text = mean_s ? to_qstring(ui_localiser().rough_duration(*mean_s)) : value.text;
+    labels << (text.isEmpty() ? value.name : value.name + ": " + text);
+  }
   show_searchable_list(anchor, Sweep::tr("Which input is to vary?"), labels,
                        [values, on_chosen](std::size_t chosen) { on_chosen(values[chosen]); });
 }
@@ -182,7 +198,6 @@ void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue&
   auto* const dialog = new QDialog(&parent);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setWindowTitle(Sweep::tr("Vary %1").arg(value.name));
-  const bool is_scaled = is_distribution_text(nominal_text(value.text));
   const LevelRange suggested = value.range ? *value.range
                                : value.counted_group.empty()
                                    ? suggested_range(nominal_text(value.text))
@@ -201,14 +216,14 @@ void ask_for_sweep(QWidget& parent, const LoadResult& design, const VariedValue&
   auto* const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
   buttons->addButton(Sweep::tr("Run"), QDialogButtonBox::AcceptRole);
   auto* const form = new QFormLayout(dialog);
-  form->addRow(is_scaled ? Sweep::tr("Smallest factor") : Sweep::tr("From"), from);
-  form->addRow(is_scaled ? Sweep::tr("Largest factor") : Sweep::tr("To"), to);
+  form->addRow(Sweep::tr("From"), from);
+  form->addRow(Sweep::tr("To"), to);
   form->addRow(Sweep::tr("Number of values"), count);
   for (QWidget* const widget : std::initializer_list<QWidget*>{logarithmic, error, buttons})
     form->addRow(widget);
   QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
   QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [=] {
-    const LevelRange range{to_utf8(from->text()), to_utf8(to->text()),
+    const LevelRange range{in_file_notation(from->text()), in_file_notation(to->text()),
                            static_cast<std::size_t>(count->value()), logarithmic->isChecked()};
     LoadedStudy sweep = make_sweep(design, value, range);
     if (const Message problem = sweep_error(sweep); !problem.empty())

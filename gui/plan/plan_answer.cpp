@@ -235,7 +235,10 @@ void PlanAnswerView::lay_out(PaintedPage& page) {
   }
   if (design && margins() != nullptr) {
     y = add_cards(page, y);
-    const report::SummaryLines lines = report::demand_notes(ui_localiser(), *margins(), 2);
+    report::SummaryLines lines;
+    for (const Message& reason : margins()->decided_by)
+      lines.push_back({ui_localiser()("Decided by"), ui_localiser()(reason)});
+    append(lines, report::demand_notes(ui_localiser(), *margins(), 2));
     if (previewed() == nullptr && !lines.empty())
       y = lay_out_block(page, report::to_labelled_lines(lines), {0, y, page.width()}) - kSpacing;
   }

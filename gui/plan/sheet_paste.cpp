@@ -29,7 +29,7 @@ std::string column_of_header(const Sheet& sheet, const QString& header) {
       {"run", "year|annual|month|/y|running|연간|월간"},
       {"price", "price|cost|^(EUR|USD|GBP|KRW|CHF)$|가격|단가"},
       {"memory", "memory|\\bRAM\\b|메모리"},
-      {"cpu", "vcpu|^cpus?$|threads"},
+      {"cpu", "v[ _]?cpu|^cpus?$|threads"},
       {"storage",
        "storage|bays?\\b|disks?\\b|size|data|^(capacity *\\(?)?[TG]i?B|디스크|용량|베이"},
       {"reads", "reads|requests|req/s|rps"},
@@ -51,6 +51,32 @@ std::string column_of_header(const Sheet& sheet, const QString& header) {
 std::string unit_of_header(const QString& header) {
   if (has_pattern(header, "month|월간")) return "month";
   return to_utf8(QRegularExpression("\\b[MGTP]i?B\\b").match(header).captured());
+}
+
+/// A spreadsheet puts quotes around a cell that has a tab, a line break or a quote.
+QStringList lines_of_spreadsheet(QString text) {
+  static const QRegularExpression kQuoted(R"re((?<![^\t\n])"((?:[^"]|"")*)"(?![^\t\r\n]))re");
+  text = text.normalized(QString::NormalizationForm_C);
+  for (auto cell = kQuoted.match(text); cell.hasMatch();) {
+    const QString content = cell.captured(1).simplified().remove('"');
+    text.replace(cell.capturedStart(), cell.capturedLength(), content);
+    cell = kQuoted.match(text, cell.capturedStart() + content.size());
+  }
+  return text.split(QRegularExpression("[\r\n]+")).filter(QRegularExpression("\\S"));
+}
+
+/// Returns the line without numbers that names the most columns. Titles may stand above it.
+std::optional<qsizetype> find_headers(const Sheet& sheet, const QStringList& lines) {
+  std::optional<qsizetype> best;
+  qsizetype most = 0;
+  for (qsizetype i = 0; i + 1 < lines.size(); ++i) {
+    if (has_pattern(lines[i], "(^|\t)[^\\p{L}\t]*\\d")) continue;
+    const auto known = std::ranges::count_if(lines[i].split('\t'), [&](const QString& header) {
+      return column_of_header(sheet, header.trimmed()) != kUnusedColumn;
+    });
+    if (known > most || i == 0) std::tie(best, most) = std::pair(i, known);
+  }
+  return best;
 }
 
 struct PastedCell {
@@ -181,6 +207,12 @@ class RowPaster {
       assumed_ << Planning::tr("%1 vCPUs for each core").arg(per_core);
       cells.push_back({"cpu", QString::number(per_core * cores->typed.toDouble()), {}});
     }
+    // A growth or a running cost that the user has not given could change the order.
+    for (const char* const column : {"growth", "run"}) {
+      if (row.cells.contains(column) && !row.cells.at(column).value.empty() &&
+          !std::ranges::contains(cells, column, &PastedCell::column))
+        cells.push_back({column, "0", {}});
+    }
     for (const SheetColumn& column : editor_.sheets()[kind_].columns) {
       if (row.cells.contains(column.id) && !row.cells.at(column.id).value.empty() &&
           !std::ranges::contains(cells, column.id, &PastedCell::column))
@@ -222,21 +254,22 @@ class RowPaster {
 
 PasteResult paste_rows(SheetEditor& editor, SheetKind kind, const QString& text,
                        std::vector<std::string> columns, std::size_t first_row) {
-  QStringList lines = text.split(QRegularExpression("[\r\n]+")).filter(QRegularExpression("\\S"));
+  QStringList lines = lines_of_spreadsheet(text);
   if (lines.isEmpty() || lines.size() > kMaxPastedRows) {
     return {.error =
                 Planning::tr("Copy 1 to %1 rows from a spreadsheet first.").arg(kMaxPastedRows)};
   }
-  const bool has_headers = lines.size() > 1 && !has_pattern(lines.front(), "(^|\t)[^\\p{L}\t]*\\d");
+  const std::optional<qsizetype> headers = find_headers(editor.sheets()[kind], lines);
+  lines.remove(0, headers.value_or(0));
   const qsizetype cell_count = lines.front().count('\t') + 1;
-  if (!has_headers && columns.front().empty() && cell_count != std::ssize(columns)) {
+  if (!headers && columns.front().empty() && cell_count != std::ssize(columns)) {
     return {.error = Planning::tr("The rows have %1 cells, and the table has %2 columns. Copy them "
                                   "with their line of headers.")
                          .arg(cell_count)
                          .arg(columns.size())};
   }
   RowPaster paster(editor, kind, std::move(columns));
-  if (has_headers) paster.read_headers(lines.takeFirst());
+  if (headers) paster.read_headers(lines.takeFirst());
   for (const QString& line : lines) {
     if (paster.paste_line(line, first_row)) continue;
     return {.error = Planning::tr("This table has no row for “%1”, and none that it could be like.")

@@ -53,6 +53,7 @@ ResultsPage::ResultsPage(Document& document, FixFinder& fix_finder, Estimator& e
   header->setSpacing(0);
   header->addWidget(toolbar_);
   header->addWidget(controls_);
+  stale_label_->setWordWrap(true);
   header->addWidget(stale_label_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);

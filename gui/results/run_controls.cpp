@@ -26,7 +26,8 @@ RunControls::RunControls(SimulationJob& job, const DisplayedSimulationResult& sn
   progress_row_ = new QWidget;
   auto* row = new QHBoxLayout(progress_row_);
   row->setContentsMargins(0, kSpacing, 0, 0);
-  row->addWidget(progress_label_);
+  progress_label_->setWordWrap(true);  // or large text would widen the window
+  row->addWidget(progress_label_, 1);
   row->addWidget(progress_bar_, 1);
   row->addWidget(pause_button_);
   row->addWidget(stop_button_);

@@ -1366,14 +1366,6 @@
         <translation>실행</translation>
     </message>
     <message>
-        <source>Smallest factor</source>
-        <translation>최소 배수</translation>
-    </message>
-    <message>
-        <source>Largest factor</source>
-        <translation>최대 배수</translation>
-    </message>
-    <message>
         <source>From</source>
         <translation>시작 값</translation>
     </message>
@@ -3382,6 +3374,14 @@
     <message>
         <source>Anything that you rent, such as payments or sign-in. Enter its availability.</source>
         <translation>결제나 로그인처럼 빌려 쓰는 서비스입니다. 가용성을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Load balancer</source>
+        <translation>로드 밸런서</translation>
+    </message>
+    <message>
+        <source>Internet line</source>
+        <translation>인터넷 회선 1개</translation>
     </message>
 </context>
 <context>

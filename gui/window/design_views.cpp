@@ -39,8 +39,18 @@ DesignViews::DesignViews(Document& document)
   connect(&canvas, &CanvasView::name_edited, this, &DesignViews::rename);
   connect(&property_sheet, &PropertySheet::rename_requested, this, &DesignViews::prompt_rename);
   connect(&outline, &Outline::element_activated, this, &DesignViews::prompt_rename);
-  connect(&palette, &Palette::add_requested, this,
-          [this](const QString& kind) { canvas.add_palette_entry_to_design(kind); });
+  connect(&palette, &Palette::add_requested, this, [this](const QString& kind) {
+    const std::string added = to_utf8(canvas.add_palette_entry_to_design(kind));
+    const LoadResult& design = document_.load_result();
+    // A part that no request needs yet is asked about at once.
+    for (const Diagnostic& warning : design.warnings) {
+      if (!design.topology || warning.kind != DiagnosticKind::unused_entry ||
+          !warning.message.mentions(added))
+        continue;
+      return relation_picker.offer(list_places_for(*design.topology, added), canvas,
+                                   canvas.mapToGlobal(canvas.rect().center()));
+    }
+  });
   connect(&short_form, &ShortPropertyForm::clone_requested, &canvas,
           &CanvasView::clone_selected_for_redundancy);
   connect(&playback, &PlaybackPanel::active_changed, &outline, &Outline::update);

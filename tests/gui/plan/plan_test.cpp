@@ -205,7 +205,7 @@ TEST_F(PurchasePlanning, SumsAndShippingAreNoQuotesAndARepeatedNameIsTwo) {
   EXPECT_EQ(cell("quotes", "R360-2", "Price").text(), "3,900");
   EXPECT_EQ(visible<QTableWidget>("quotes").rowCount(), 3) << "with the balancer";
   EXPECT_TRUE(contains_text(page(), "size: Shipping, Total."));
-  EXPECT_TRUE(contains_text(page(), "assumed: A year 900."));
+  EXPECT_EQ(cell("quotes", "R360", "A year").text(), "0");
   EXPECT_FALSE(contains_text(page(), "not used"));
 }
 
@@ -215,7 +215,9 @@ TEST_F(PurchasePlanning, PastedCellsAreNeverGuessedAt) {
   paste("quotes", "R760\t32\t512\t9900\n");
   EXPECT_TRUE(contains_text(page(), "Copy them with their line of headers."));
   EXPECT_EQ(document().undo_stack().count(), 0);
-  paste("quotes", "Model\tCores\tRAM (TB)\tPrice\nR760\t32\t1,5\t9900\n");
+  paste("quotes",
+        "Offer of 3 May\nModel\tCores\tRAM (TB)\t\"Unit\nprice\"\n\"R760\"\t32\t1,5\t9900\n");
+  EXPECT_EQ(cell("quotes", "R760", "Price").text(), "9,900");
   EXPECT_EQ(cell("quotes", "R760", "Memory").text(), "1.5 TB");
   EXPECT_EQ(cell("quotes", "R760", "vCPUs").text(), "128");
   EXPECT_TRUE(contains_text(page(), "4 vCPUs for each core"));
