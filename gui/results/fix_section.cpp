@@ -127,9 +127,10 @@ double FixSection::add_to(PaintedPage& page, PageColumn column, const Assessment
     return add_note(tr("This design was imported, so its fixes are changes to the configuration."),
                     tr("Review it"), [this] { Q_EMIT import_review_requested(); });
   }
-  if (!finder_.result())
+  if (!finder_.result()) {
     return add_note(finder_.error().isEmpty() ? tr("nines is trying changes.") : finder_.error(),
                     {}, {});
+  }
 
   const report::RankedFixes& fixes = finder_.result()->fixes();
   // The fix of a major cause is never out of sight.
