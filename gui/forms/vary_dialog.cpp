@@ -73,7 +73,7 @@ LevelRange suggested_sizes(const LoadResult& design, const std::string& group) {
   return {std::to_string(fewest), std::to_string(size + 3), size + 4 - fewest, false};
 }
 
-/// Returns the levels with two digits between the ends; none if that changes nothing, or matters.
+/// Rounds the inner levels to two digits. Returns none if they are round already, or too close.
 std::vector<std::string> rounded_levels(const LevelRange& range) {
   std::string problem, hint;
   const std::vector<std::string> exact = expand_range(range, problem, hint);

@@ -207,16 +207,14 @@ class RowPaster {
       assumed_ << Planning::tr("%1 vCPUs for each core").arg(per_core);
       cells.push_back({"cpu", QString::number(per_core * cores->typed.toDouble()), {}});
     }
-    // A growth or a running cost that the user has not given could change the order.
-    for (const char* const column : {"growth", "run"}) {
-      if (row.cells.contains(column) && !row.cells.at(column).value.empty() &&
-          !std::ranges::contains(cells, column, &PastedCell::column))
-        cells.push_back({column, "0", {}});
-    }
     for (const SheetColumn& column : editor_.sheets()[kind_].columns) {
-      if (row.cells.contains(column.id) && !row.cells.at(column.id).value.empty() &&
-          !std::ranges::contains(cells, column.id, &PastedCell::column))
-        assumed_ << column.title + " " + cell_text(row.cells.at(column.id));
+      if (!row.cells.contains(column.id) || row.cells.at(column.id).value.empty() ||
+          std::ranges::contains(cells, column.id, &PastedCell::column))
+        continue;
+      // The growth or running cost of another row says nothing about this one.
+      const bool becomes_zero = column.id == "growth" || column.id == "run";
+      if (becomes_zero) cells.push_back({column.id, "0", {}});
+      assumed_ << column.title + " " + (becomes_zero ? "0" : cell_text(row.cells.at(column.id)));
     }
   }
 

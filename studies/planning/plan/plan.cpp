@@ -396,12 +396,15 @@ Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
   cached->second = costs.total;
   // Without a limit on unobserved losses, no design that loses nothing could ever win.
   if (std::isinf(costs.lost_writes.high)) {
-    cached->second.high =
-        costs.capital + costs.operating + costs.repairs.high + costs.downtime.high +
-        (costs.data_losses ? costs.data_losses->high : 0.0) +
-        system.costs.lost_write_cost *
-            estimate_total_lost_writes(system, estimates, result->outcome(), adjusted.confidence)
-                .high;
+    Estimate lost =
+        estimate_total_lost_writes(system, estimates, result->summary(), adjusted.confidence);
+    // A loss that rare-event sampling has not found either is given no cost. Objectives still allow
+    // for it.
+    if (lost.value == 0 && result->outcome().rare_event_summary) lost.high = 0.0;
+    cached->second.high = costs.capital + costs.operating + costs.repairs.high +
+                          costs.downtime.high +
+                          (costs.data_losses ? costs.data_losses->high : 0.0) +
+                          system.costs.lost_write_cost * lost.high;
   }
   return cached->second;
 }

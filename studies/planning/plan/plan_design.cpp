@@ -95,8 +95,7 @@ bool has_measure(const System& system, const CompiledService& service, ComparedM
 }
 
 Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
-                                    const CampaignOutcome& outcome, double confidence) {
-  const RunsSummary& summary = outcome.summary;
+                                    const RunsSummary& summary, double confidence) {
   const double horizon_s = summary.total_simulated_s / static_cast<double>(summary.runs);
   Estimate total{0.0, 0.0, 0.0};
   for (const GroupEstimates& group : estimates.groups) {
@@ -104,9 +103,7 @@ Estimate estimate_total_lost_writes(const System& system, const Estimates& estim
     if (!losses || !losses->has_write_rate) continue;
     const auto compiled = std::ranges::find(system.groups, group.name, &CompiledGroup::name);
     Estimate group_loss = losses->lost_writes_per_year;
-    if (group_loss.value == 0 && outcome.rare_event_summary) {
-      group_loss.high = 0.0;
-    } else if (!std::isfinite(group_loss.high)) {
+    if (!std::isfinite(group_loss.high)) {
       group_loss.high = zero_event_upper_bound(summary.runs, confidence) * kYear_s / horizon_s *
                         assumed_writes_per_loss(system, *compiled->replication_measures, horizon_s);
       group_loss.high = std::max(group_loss.high, group_loss.value);
@@ -158,7 +155,7 @@ std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
     for (const auto& [bound, estimate] : bounded) {
       const Estimate e =
           find_per_block_measure(overall.measure) == ComparedMeasure::lost_writes_per_year
-              ? estimate_total_lost_writes(system, estimates, design.outcome(), campaign.confidence)
+              ? estimate_total_lost_writes(system, estimates, design.summary(), campaign.confidence)
               : estimate.value_or(Estimate{0.0, -kNever, kNever});
       figures.push_back({overall.measure,
                          bound->is_minimum ? map_decreasing(e, std::negate<>()) : e,

@@ -96,10 +96,9 @@ std::vector<LimitedFigure> find_limited_figures(const PlanSettings& settings,
 std::vector<EstimateWithBound> bounded_estimates(const MeasureBound& bound, const System& system,
                                                  const Estimates& estimates);
 
-/// Returns the yearly lost writes of all groups. The upper limit is finite even with no losses: it
-/// allows for an unobserved one until rare-event sampling, too, has found none.
+/// Returns the yearly lost writes of all groups. The upper limit is finite even with no losses.
 Estimate estimate_total_lost_writes(const System& system, const Estimates& estimates,
-                                    const CampaignOutcome& outcome, double confidence);
+                                    const RunsSummary& summary, double confidence);
 
 /// The key reported as the missed objective if failed requests break the availability objective.
 inline constexpr const char* kRequestAvailabilityKey = "request_availability";
