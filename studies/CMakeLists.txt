@@ -7,14 +7,18 @@ add_custom_target(nines_version COMMAND ${write_version} BYPRODUCTS ${version_he
 set_source_files_properties(simulation/version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS simulation/*.cpp sweeps/*.cpp planning/*.cpp
-  records/*.cpp teaching/playback/*.cpp)
+  records/*.cpp)
 # Rare-event sampling spends its time here.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS simulation/rare_events/*.cpp)
 list(REMOVE_ITEM sources ${rare_events})
 add_library(nines_rare_events OBJECT ${rare_events})
 target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 nines_compile_in_units(nines_rare_events 400)
-add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
+file(GLOB playback CONFIGURE_DEPENDS teaching/playback/*.cpp)
+add_library(nines_playback OBJECT ${playback})
+target_link_libraries(nines_playback PRIVATE nines_topologies nines_warm)
+add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>
+  $<TARGET_OBJECTS:nines_playback>)
 target_link_libraries(nines_studies PUBLIC nines_import nines_editing PRIVATE external::sqlite nines_warm)
 nines_compile_in_units(nines_studies 270)
 nines_link_first(nines_studies)

@@ -199,6 +199,8 @@ nines_test(survival_tests LABEL survival TESTS studies/sweeps/resume studies/swe
   LIBRARIES nines_studies external::sqlite)
 nines_test(study_tests LABEL studies TESTS studies/sweeps studies/planning/plan
   studies/teaching/playback SOURCES support/apply_hint.cpp LIBRARIES nines_studies external::sqlite)
+script_test(lesson_figures studies/teaching/lesson/figures_test.py $<TARGET_FILE:nines>)
+set_tests_properties(lesson_figures PROPERTIES LABELS reference)
 script_test(design_table studies/sweeps/design_table_test.py $<TARGET_FILE:nines>)
 script_test(released_stores studies/sweeps/released_stores_test.py $<TARGET_FILE:nines>
   ${CMAKE_CURRENT_SOURCE_DIR}/studies/files/released)
@@ -345,12 +347,12 @@ if(NINES_GUI)
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen" FAIL_REGULAR_EXPRESSION "Running 0 tests")
   endforeach()
   script_test(gui.UnderX gui/under_x.sh $<TARGET_FILE:gui_tests>
-    --gtest_filter=CanvasEditing.*:InteractivePlayback.*:Robustness.SwitchesToTheDarkThemeAndBack
+    --gtest_filter=CanvasEditing.*:BreakingThings.*:Robustness.SwitchesToTheDarkThemeAndBack
     --gtest_brief=1)
   set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;unsanitized" COST 200)
   # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
-    gui.LessonUi gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
+    gui.LessonUi gui.LessonWalkthrough gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
     gui.ConfigurationReview gui.LiveFigures gui.Comparing
     PROPERTIES LABELS "gui;unsanitized" COST 100)
   add_label(slow gui.DesignReview gui.Keyboard gui.LessonCitations gui.PurchasePlanning

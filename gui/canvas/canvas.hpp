@@ -38,7 +38,7 @@ class CanvasView final : public DiagramView {
 
   void set_tool(Tool tool);
   Tool tool() const { return tool_; }
-  /// The canvas is read-only during playback.
+  /// The canvas is read-only during Break it.
   void set_read_only(bool read_only);
   bool is_read_only() const { return read_only_; }
 

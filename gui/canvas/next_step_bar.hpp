@@ -17,7 +17,7 @@ class NextStepBar final : public QWidget {
 
   /// Warns that an imported configuration has no failure rates, so that defaults were used.
   void show_default_failure_rates_notice();
-  /// Hides the bar, as playback and presentation mode require.
+  /// Hides the bar, as Break it and presentation mode require.
   void set_suppressed(bool suppressed);
   QString message() const { return message_label_->text(); }
   QPushButton* button() const { return action_button_; }

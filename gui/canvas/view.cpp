@@ -438,13 +438,7 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   QGraphicsView::mouseReleaseEvent(event);  // NOLINT(bugprone-parent-virtual-call)
   if (event->button() != Qt::LeftButton) return;
   if (is_click && event->modifiers() == Qt::NoModifier && toggle_expanded_at(event->pos())) return;
-  if (read_only_) {
-    // In playback a left click opens the context menu.
-    const QString name = element_name_of_item(itemAt(event->pos()));
-    if (is_click && !name.isEmpty())
-      Q_EMIT context_menu_requested(name, event->globalPosition().toPoint());
-    return;
-  }
+  if (read_only_) return;
   if (dragged != nullptr && !is_click && relate_dragged_parts(event->pos())) return;
   if (scene_.is_table_layout()) {
     if (dragged != nullptr)

@@ -128,6 +128,8 @@ StatusMark ComponentItem::worst_mark_in_stack() const {
                         .arg(count)
                         .arg(stacked_items_.size())
                         .arg(worst.caption);
+    if (worst.style == StatusMark::Style::down && count < std::ssize(stacked_items_))
+      worst.style = StatusMark::Style::warning;
   }
   if (worst.style == StatusMark::Style::absent && count < std::ssize(stacked_items_))
     worst.style = StatusMark::Style::normal;
@@ -181,7 +183,7 @@ void ComponentItem::paint_label(QPainter& painter, const StatusMark& mark,
                     align);
 }
 
-/// Paints the role and the lost writes on the top edge. Lost writes replace a passive role.
+/// Paints the role on the top edge, and the lost writes on the bottom edge.
 void ComponentItem::paint_badges(QPainter& painter) const {
   double lost_writes = 0.0;
   bool has_common_role = true;
@@ -189,15 +191,10 @@ void ComponentItem::paint_badges(QPainter& painter) const {
     lost_writes += item->lost_writes_;
     has_common_role = has_common_role && item->role_ == role_;
   }
-  const bool has_loss = lost_writes >= 0.5;
-  const bool shows_role =
-      has_common_role && !role_.text.isEmpty() && (role_.is_leading || !has_loss);
-  QPointF left = box().topLeft() + QPointF(4, 0);
-  if (shows_role) {
-    paint_role_badge(painter, left, role_, *theme_);
-    left.rx() += role_badge_width(role_) + 2;
-  }
-  if (!has_loss) return;
+  if (has_common_role && !role_.text.isEmpty())
+    paint_role_badge(painter, box().topLeft() + QPointF(4, 0), role_, *theme_);
+  if (lost_writes < 0.5) return;
+  QPointF left = box().bottomLeft() + QPointF(4, 3);
   RoleBadge badge{describe_lost_writes(lost_writes), true, theme_->bad};
   const double room = boundingRect().right() - left.x();
   if (role_badge_width(badge) > room) {
@@ -238,8 +235,8 @@ void ComponentItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* opt
   }
   if (!is_zoomed_out) paint_label(*painter, mark, colors.text);
   for (const PaintedChip& chip : painted_chips_) paint_chip(*painter, chip, {}, *theme_);
-  const double glyph_y = box().top() + (lost_writes_ >= 0.5 ? 12 : 3);
-  paint_glyph(*painter, colors.status_glyph, {box().right() - 15, glyph_y, 12, 12}, colors.text);
+  paint_glyph(*painter, colors.status_glyph, {box().right() - 15, box().top() + 3, 12, 12},
+              colors.text);
   if (is_selected) paint_selection_ring(*painter, box(), *theme_);
   if (!is_zoomed_out) paint_badges(*painter);
 }

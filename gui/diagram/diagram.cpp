@@ -93,6 +93,12 @@ void Diagram::set_theme(const Theme& theme) {
   rebuild();
 }
 
+void Diagram::set_look(GroupColorMode group_colors, RequestArrows request_arrows) {
+  group_color_mode_ = group_colors;
+  request_arrows_ = request_arrows;
+  rebuild();
+}
+
 void Diagram::rebuild() {
   suppresses_selection_signal_ = true;
   const QStringList selected = selected_names();
@@ -236,8 +242,10 @@ void Diagram::add_table_edges() {
     if (table_edge.is_hidden) edge->hide_as_duplicate();
     add_edge(edge);
   }
-  for (const Polyline& route : table_layout_.request_arrows)
-    addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
+  for (const Polyline& route : table_layout_.request_arrows) {
+    if (request_arrows_ == RequestArrows::shown)
+      addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
+  }
   for (const TableLayout::RelationArrow& arrow : table_layout_.relation_arrows) {
     if (arrow.relation.kind == DrawnRelation::Kind::calls) {
       addItem(new EdgeItem({}, EdgeItem::Kind::request, arrow.route, theme_));
@@ -279,7 +287,8 @@ void Diagram::build_free_layout() {
   }
   std::vector<DiagramConnection> connections = list_connections(topology());
   // A topology without links shows the request paths of its services instead.
-  if (!topology().has_links()) append(connections, list_request_connections(topology()));
+  if (!topology().has_links() && request_arrows_ == RequestArrows::shown)
+    append(connections, list_request_connections(topology()));
   for (const DiagramConnection& c : connections) {
     if (items_by_component_[c.from_component] == nullptr ||
         items_by_component_[c.to_component] == nullptr)

@@ -24,6 +24,8 @@ class Diagram : public QGraphicsScene {
 
   void set_content(DiagramContent content);
   void set_theme(const Theme& theme);
+  enum class RequestArrows : unsigned char { shown, hidden };
+  void set_look(GroupColorMode group_colors, RequestArrows request_arrows);
   const Theme& theme() const { return *theme_; }
   const Topology& topology() const { return *content_.topology; }
   bool is_table_layout() const { return content_.positions.empty(); }
@@ -31,6 +33,10 @@ class Diagram : public QGraphicsScene {
   const TableLayout& table_layout() const { return table_layout_; }
 
   ComponentItem* find_component_item(const QString& name) const;
+  /// Returns null for a link, a stream or a domain.
+  ComponentItem* item_of_component(std::size_t component) const {
+    return items_by_component_[component];
+  }
   const std::map<QString, ComponentItem*>& component_items() const {
     return component_items_by_name_;
   }
@@ -52,7 +58,6 @@ class Diagram : public QGraphicsScene {
   void show_state(DiagramState state);
   /// Shows a state or downtime share on the element `name`, until the next rebuild.
   void set_status_mark(const QString& name, const StatusMark& mark);
-  void set_link_traffic(const QString& link, double share, const QString& text);
   /// Labels each link that can fail with its name and its first domain.
   void label_links();
   /// Shows a large `value` and its `label` to the right of a table row.
@@ -101,6 +106,7 @@ class Diagram : public QGraphicsScene {
   void add_overlay(CallbackPaintedItem* item, double z);
 
   GroupColorMode group_color_mode_;
+  RequestArrows request_arrows_ = RequestArrows::shown;
   const Theme* theme_ = &light_theme();
   DiagramContent content_;
   DiagramState starting_state_;

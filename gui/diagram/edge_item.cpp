@@ -92,7 +92,7 @@ EdgeItem::EdgeItem(QString name, Kind kind, ComponentItem* from, ComponentItem* 
 void EdgeItem::set_route(QPolygonF route) {
   prepareGeometryChange();
   route_ = std::move(route);
-  bounds_ = route_.isEmpty() ? QRectF() : route_.boundingRect().adjusted(-56, -24, 56, 24);
+  bounds_ = route_.isEmpty() ? QRectF() : route_.boundingRect().adjusted(-56, -26, 56, 26);
 }
 
 void EdgeItem::set_stream(const StreamArrow& arrow, const QString& label, const QString& note) {
@@ -108,7 +108,7 @@ void EdgeItem::set_stream(const StreamArrow& arrow, const QString& label, const 
 }
 
 void EdgeItem::update_tooltip() {
-  QStringList lines{name_, stream_label_, unreachable_reason_, traffic_text_, mark_.tooltip};
+  QStringList lines{name_, stream_label_, unreachable_reason_, label_, mark_.tooltip};
   lines.removeAll(QString());
   setToolTip("<p>" + lines.join('\n').toHtmlEscaped().replace('\n', "<br>"));
 }
@@ -127,10 +127,8 @@ void EdgeItem::set_mark(const StatusMark& mark) {
   if (was_drawn || is_drawn()) update();
 }
 
-void EdgeItem::set_relative_traffic(double share, const QString& text) {
-  if (share == relative_traffic_ && text == traffic_text_) return;
-  relative_traffic_ = share;
-  traffic_text_ = text;
+void EdgeItem::set_label(const QString& label) {
+  if (std::exchange(label_, label) == label) return;
   update_tooltip();
   if (is_drawn()) update();
 }
@@ -190,7 +188,7 @@ void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
   const QLineF segment = longest_segment();
   const Glyph sign =
       is_unreachable() ? Glyph::cross : mark_colors(mark_.style, *theme_).status_glyph;
-  const QString& label = !mark_.caption.isEmpty() ? mark_.caption : traffic_text_;
+  const QString& label = !mark_.caption.isEmpty() ? mark_.caption : label_;
   if (sign != Glyph::none) {
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
@@ -201,7 +199,7 @@ void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
   painter.setFont(unscaled_font(FontSize::caption));
   QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(label) + 4, 16);
   const bool is_horizontal = std::abs(segment.dy()) < 8;
-  const bool is_link_name = relative_traffic_ == 0 && mark_.caption.isEmpty();
+  const bool is_link_name = mark_.caption.isEmpty();
   const bool fits = is_horizontal ? segment.length() >= box.width()
                                   : std::abs(segment.dy()) > (is_link_name ? 24 : 60);
   if (label.isEmpty() || !fits || painter_zoom(painter) < kMinZoomForDetails ||
@@ -227,8 +225,10 @@ void EdgeItem::paint_stream_label(QPainter& painter, const QColor& color) const 
   };
   while (font.pixelSize() > 11 && text_width() > room.width() - 6)
     font.setPixelSize(font.pixelSize() - 1);
+  // In a run, writes travel along the line, and the state goes below them.
+  const bool is_split = stream_arrow_.is_label_above && !mark_.caption.isEmpty();
   QRectF box(0, 0, std::min(room.width(), text_width() + 12),
-             second_line.isEmpty() ? kStreamLabelLineHeight + 2 : room.height());
+             second_line.isEmpty() || is_split ? kStreamLabelLineHeight + 2 : room.height());
   box.moveCenter(room.center());
   if (stream_arrow_.is_label_above) box.moveBottom(room.bottom());
   painter.setPen(stream_arrow_.is_label_above ? QPen(Qt::NoPen) : QPen(theme_->divider));
@@ -239,8 +239,8 @@ void EdgeItem::paint_stream_label(QPainter& painter, const QColor& color) const 
   if (!second_line.isEmpty()) box.setHeight(kStreamLabelLineHeight);
   paint_elided_text(painter, box, stream_label_, Qt::AlignHCenter);
   painter.setPen(mark_.style == StatusMark::Style::normal ? theme_->muted_text : color);
-  paint_elided_text(painter, box.translated(0, kStreamLabelLineHeight - 1), second_line,
-                    Qt::AlignHCenter);
+  paint_elided_text(painter, box.translated(0, kStreamLabelLineHeight + (is_split ? 13 : -1)),
+                    second_line, Qt::AlignHCenter);
   if (!is_unreachable()) return;
   const QPointF centre =
       longest_segment().center() + QPointF(0, stream_arrow_.is_label_above ? 5 : 0);
@@ -261,12 +261,11 @@ void EdgeItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, 
                        : is_stream && !is_marked && !stream_arrow_.stream.is_idle
                            ? theme_->text
                            : mark_colors(mark_.style, *theme_).frame;
-  const double width = isSelected() ? 4.0
-                       : is_stream  ? kStreamLineWidth
-                       : is_marked  ? 3.0
-                       : is_flow_arrow || kind_ == Kind::dependency
-                           ? 2.0
-                           : 1.25 + 3.0 * relative_traffic_;
+  const double width = isSelected()                                 ? 4.0
+                       : is_stream                                  ? kStreamLineWidth
+                       : is_marked                                  ? 3.0
+                       : is_flow_arrow || kind_ == Kind::dependency ? 2.0
+                                                                    : 1.25;
   QPen pen(color, width, Qt::SolidLine, Qt::FlatCap);
   if (mark_.style == StatusMark::Style::down) pen.setDashPattern({4, 3});
   if (kind_ == Kind::dependency) pen.setStyle(Qt::DotLine);

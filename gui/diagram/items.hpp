@@ -140,7 +140,7 @@ class ComponentItem final : public QGraphicsItem {
   std::vector<GroupOrDomainItem*> enclosing_areas;
   std::function<void()> on_moved;
 
-  QRectF boundingRect() const override { return box().adjusted(-6, -10, 14, 6); }
+  QRectF boundingRect() const override { return box().adjusted(-6, -10, 14, 14); }
   QPainterPath shape() const override;
   void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) override;
 
@@ -189,8 +189,7 @@ class EdgeItem final : public QGraphicsItem {
   void hide_as_duplicate();
   void set_mark(const StatusMark& mark);
   const StatusMark& mark() const { return mark_; }
-  /// Sets the traffic as a share (0 to 1) of the busiest edge, and its label.
-  void set_relative_traffic(double share, const QString& text);
+  void set_label(const QString& label);
   /// Makes this edge the arrow of a replication stream. `note` is shown while it has no caption.
   void set_stream(const StreamArrow& arrow, const QString& label, const QString& note);
   const StreamArrow& stream_arrow() const { return stream_arrow_; }
@@ -202,13 +201,14 @@ class EdgeItem final : public QGraphicsItem {
   /// Returns the distance of the route from a point in the scene, even if the edge is hidden.
   double distance_to(QPointF point) const;
   bool is_hidden_as_duplicate() const { return is_hidden_as_duplicate_; }
+  bool is_drawn() const;
+  const QPolygonF& route() const { return route_; }
 
   QRectF boundingRect() const override { return bounds_; }
   QPainterPath shape() const override;
   void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) override;
 
  private:
-  bool is_drawn() const;
   void set_route(QPolygonF route);
   QLineF longest_segment() const;
   void paint_caption(QPainter& painter, const QColor& color) const;
@@ -222,8 +222,7 @@ class EdgeItem final : public QGraphicsItem {
   const Theme* theme_;
   StatusMark mark_;
   bool is_hidden_as_duplicate_ = false;
-  double relative_traffic_ = 0.0;
-  QString traffic_text_;
+  QString label_;
   QString unreachable_reason_;
   StreamArrow stream_arrow_;
   QString stream_label_;

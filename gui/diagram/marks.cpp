@@ -81,11 +81,6 @@ void Diagram::set_status_mark(const QString& name, const StatusMark& mark) {
                          })->second);
 }
 
-void Diagram::set_link_traffic(const QString& link, double share, const QString& traffic_text) {
-  const auto [begin, end] = edges_.equal_range(link);
-  for (auto it = begin; it != end; ++it) it->second->set_relative_traffic(share, traffic_text);
-}
-
 void Diagram::label_links() {
   const std::vector<TopologyComponent>& all_components = topology().components;
   for (const TopologyComponent& link : all_components) {
@@ -96,8 +91,9 @@ void Diagram::label_links() {
         link.failure_domains.empty()
             ? ""
             : " (" + to_qstring(all_components[link.failure_domains.front()].declared_name()) + ")";
-    set_link_traffic(to_qstring(link.name), 0.0,
-                     to_qstring(link.name.substr(0, link.name.find('.'))) + domain);
+    const auto [begin, end] = edges_.equal_range(to_qstring(link.name));
+    for (auto it = begin; it != end; ++it)
+      it->second->set_label(to_qstring(link.name.substr(0, link.name.find('.'))) + domain);
   }
 }
 
@@ -203,7 +199,7 @@ void Diagram::clear_marks() {
   }
   for (const auto& [name, edge] : edges_) {
     edge->set_mark({});
-    edge->set_relative_traffic(0.0, {});
+    edge->set_label({});
   }
   for (const auto& [name, area] : area_items_) area->set_mark({});
   shard_and_domain_marks_by_area_.clear();

@@ -8,7 +8,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
 #include "gui/style/typed_values.hpp"
-#include "studies/teaching/lesson/grading.hpp"
+#include "studies/teaching/lesson/submissions.hpp"
 #include "topologies/editing/operations/prices.hpp"
 
 namespace nines::gui {
@@ -33,6 +33,13 @@ ExerciseDialog::ExerciseDialog(LoadResult design, QWidget& parent)
   };
   add_row(tr("Title"), title_);
   add_row(tr("Question"), question_);
+  add_row(tr("Failure to try"), failure_);
+  failure_->setToolTip(tr("Students break this part before their fix, and again after it"));
+  failure_->addItem(tr("none"));
+  for (const TopologyComponent& part : design_.topology->components) {
+    if (!part.has_network_role(NetworkRole::client))
+      failure_->addItem(to_qstring(part.declared_name()), to_qstring(part.name));
+  }
   add_row(tr("Availability, at least"), availability_);
   form->addRow(QString(), no_spof_);
   add_row(tr("Budget"), budget_);
@@ -79,6 +86,7 @@ std::optional<report::ExerciseDraft> ExerciseDialog::read_draft() {
     if (!value.error.isEmpty()) return refuse(availability_, value.error);
     draft.availability = value.text;
   }
+  draft.failure = to_utf8(failure_->currentData().toString());
   draft.forbids_spofs = no_spof_->isChecked();
   if (draft.availability.empty() && !draft.forbids_spofs)
     return refuse(availability_, tr("Set a goal: an availability, or no single point of failure."));
@@ -102,18 +110,20 @@ std::optional<report::ExerciseDraft> ExerciseDialog::read_draft() {
 void ExerciseDialog::accept() {
   const std::optional<report::ExerciseDraft> draft = read_draft();
   if (!draft) return;
-  check_task_.start(
-      [this, text = report::format_exercise(*draft, design_)](const std::atomic<bool>& cancelled) {
-        const QTemporaryDir folder;
-        const std::string path = to_utf8(folder.filePath("exercise.yaml"));
-        report::OutputFile(path, report::kYamlToEdit, report::Overwrite::own_output).write(text);
-        const bool is_solved =
-            grade_reference_solution(read_lesson(path).steps[0], cancelled).is_correct;
-        return BackgroundTask::Completion([this, text, is_solved] {
-          if (!is_solved) return save(text);
-          show_error(tr("The design already meets these goals, so there is nothing to solve."));
-        });
-      });
+  check_task_.start([this, text = report::format_exercise(*draft, design_, ui_localiser())](
+                        const std::atomic<bool>& cancelled) {
+    const QTemporaryDir folder;
+    const std::string path = to_utf8(folder.filePath("exercise.yaml"));
+    report::OutputFile(path, report::kYamlToEdit, report::Overwrite::own_output).write(text);
+    const Lesson lesson = read_lesson(path);
+    const bool is_solved =
+        grade_reference_solution(lesson.steps[design_exercise_steps(lesson).front()], cancelled)
+            .is_correct;
+    return BackgroundTask::Completion([this, text, is_solved] {
+      if (!is_solved) return save(text);
+      show_error(tr("The design already meets these goals, so there is nothing to solve."));
+    });
+  });
 }
 
 void ExerciseDialog::save(const std::string& lesson) {

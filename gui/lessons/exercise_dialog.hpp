@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -37,6 +38,7 @@ class ExerciseDialog final : public QDialog {
   QCheckBox* no_spof_ = new QCheckBox;
   QLineEdit* budget_ = new QLineEdit;
   QLineEdit* max_components_ = new QLineEdit;
+  QComboBox* failure_ = new QComboBox;
   ThemedLabel* error_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::bad);
   QPushButton* save_button_ = make_button(ButtonRole::primary, "save-exercise");
   BackgroundTask check_task_;

@@ -116,11 +116,11 @@ void GradingDialog::add_row(Outcome outcome) {
 void GradingDialog::show_sheet(int row) {
   if (row < 0) return;
   const auto& [graded, error] = outcomes_[static_cast<std::size_t>(row)];
-  sheet_->show_sheet(work_->lesson, graded
-                                        ? report::make_score_sheet(work_->lesson, graded->homework,
-                                                                   graded->grades, ui_language())
-                                        : report::LessonSheet{report::escape_all_punctuation(
-                                              to_utf8(error.section('\n', 0, 0)))});
+  sheet_->show_sheet(work_->lesson,
+                     graded ? report::make_score_sheet(*graded->lesson, graded->homework,
+                                                       graded->grades, ui_language())
+                            : report::LessonSheet{report::escape_all_punctuation(
+                                  to_utf8(error.section('\n', 0, 0)))});
 }
 
 void GradingDialog::export_csv() {
@@ -132,7 +132,7 @@ void GradingDialog::export_csv() {
     if (outcome.graded) submissions.push_back(*outcome.graded);
   }
   try {
-    confirmed_output(path, report::kGrades).write(report::grades_csv(work_->lesson, submissions));
+    confirmed_output(path, report::kGrades).write(report::grades_csv(submissions));
     status_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
     status_->setText(translate_message(message_of(error)));

@@ -8,9 +8,11 @@
 
 #include <QObject>
 
+#include "gui/break_it/canvas_input.hpp"
+#include "gui/break_it/situation_panel.hpp"
+#include "gui/break_it/time_panel.hpp"
 #include "gui/compare/compare_page.hpp"
 #include "gui/lessons/lesson_panel.hpp"
-#include "gui/playback/playback_panel.hpp"
 #include "gui/results/results_page.hpp"
 
 namespace nines::gui {
@@ -23,10 +25,13 @@ class LessonFlow final : public QObject {
     LessonPanel& lesson;
     ResultsPage& results;
     ComparePage& compare;
-
-    PlaybackPanel& playback;
+    BreakIt& break_it;
+    CanvasInput& break_it_input;
+    BreakItBanner& banner;
+    TimePanel& time_panel;
     Document& document;
     CanvasScene& scene;
+    QWidget& canvas;
     /// Opens the topology whose YAML is `text` on the canvas, as a document called `name`.
     std::function<void(const QString& text, const QString& name)> open_design;
   };
@@ -42,6 +47,12 @@ class LessonFlow final : public QObject {
   void open_design(const std::string& design);
   void begin_step();
   void begin_step_action();
+  void await_failure();
+  void play_failure();
+  void show_run_before_fix();
+  void finish_failure();
+  void choose_fix(std::size_t index);
+  void grade_starting_design();
   void check_exercise();
   void reveal_solution();
   void on_design_changed();
@@ -49,6 +60,7 @@ class LessonFlow final : public QObject {
 
   ControlledWidgets widgets_;
   BackgroundTask grading_task_;
+  QTimer help_timer_;  ///< offers to do what the student has not clicked
   bool is_opening_lesson_design_ = false;
   bool is_opening_document_ = false;
   StepAction running_step_action_ = StepAction::none;

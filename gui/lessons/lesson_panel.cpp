@@ -40,9 +40,7 @@ void LessonPanel::make_question_box() {
 }
 
 LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
-  title_label_ = new QLabel;
   title_label_->setWordWrap(true);
-  title_label_->setTextFormat(Qt::RichText);
   text_view_ = new LessonTextView("lesson");
   make_question_box();
   exercise_box_ = new ExerciseBox;
@@ -53,10 +51,12 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   next_button_->setObjectName("next");
   end_button_ = make_button(ButtonRole::link, "end-lesson");
   auto* layout = new QVBoxLayout(this);
-  layout->setContentsMargins(2 * kSpacing, 2 * kSpacing, 2 * kSpacing, 2 * kSpacing);
+  layout->setContentsMargins(2 * kSpacing, kSpacing, 2 * kSpacing, kSpacing);
   auto* title_row = new QHBoxLayout;
-  title_row->addWidget(title_label_, 1);
-  title_row->addWidget(save_button_, 0, Qt::AlignTop);
+  title_row->addWidget(position_label_, 1);
+  title_row->addWidget(restart_button_);
+  title_row->addWidget(save_button_);
+  layout->addWidget(title_label_);
   layout->addLayout(title_row);
   layout->addWidget(text_view_, 1);
   layout->addWidget(question_box_);
@@ -74,10 +74,13 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   connect(next_button_, &QPushButton::clicked, this, &LessonPanel::next_step);
   connect(end_button_, &QPushButton::clicked, this, &LessonPanel::end_lesson_requested);
   connect(save_button_, &QPushButton::clicked, this, &LessonPanel::save_requested);
+  connect(restart_button_, &QPushButton::clicked, this, &LessonPanel::restart_requested);
   retranslator_.add_text_setter([this] {
+    restart_button_->setText(tr("Start again"));
+    restart_button_->setToolTip(tr("Forgets your answers to this lesson"));
     save_button_->setText(tr("Save…"));
-    save_button_->setToolTip(tr("Saves your answers so far. Open the file later to continue."));
-    end_button_->setText(tr("End lesson"));
+    save_button_->setToolTip(tr("Saves your answers so far, to continue on another computer."));
+    end_button_->setText(tr("All lessons"));
     back_button_->setText(tr("Back"));
     next_button_->setText(tr("Next"));
     run_step_button_->setText(tr("Run it"));
@@ -131,20 +134,53 @@ void LessonPanel::go_to_step(std::size_t step) {
       progress_->edited_yaml_by_step[step] != attempt.design_yaml)
     displayed_grade_.reset();
   step_action_started_ = displayed_grade_.has_value();
+  failure_stage_ = FailureStage::none;
   exercise_box_->set_typed_answer(attempt.entered_answer_text);
   refresh_step_display();
   Q_EMIT step_started();
-  exercise_box_->focus_answer();
+  if (failure_stage_ != FailureStage::awaits_click) {
+    text_view_->setFocus();
+    exercise_box_->focus_answer();
+  }
+}
+
+/// Returns a line for each of the latest steps, with what the student did in it.
+std::string LessonPanel::folded_steps_markdown() const {
+  constexpr std::size_t kMaxFoldedSteps = 4;
+  std::string markdown;
+  const std::size_t current = progress_->step_index;
+  for (std::size_t i = current - std::min(current, kMaxFoldedSteps); i < current; ++i) {
+    const LessonStep& earlier = lesson().steps[i];
+    const StudentStepAttempt& attempt = progress_->homework.attempts[i];
+    const std::optional<Grade>& grade = progress_->grades[i];
+    const report::LessonStepFormatter texts(earlier, ui_language());
+    QString done = !grade                ? QString()
+                   : earlier.is_scored() ? to_qstring(texts.answer_text(attempt, *grade))
+                                         : to_qstring(texts.result_text(grade->result));
+    const bool is_wrong = grade && counts_towards_score(earlier, grade) && !grade->is_correct;
+    if (is_wrong && attempt.answer_index)
+      done = tr("You said “%1”. It is “%2”.")
+                 .arg(done, to_qstring(texts.solution_text(grade->result)));
+    markdown +=
+        fmt::format("**{} {}**{}\n\n",
+                    !grade     ? "–"
+                    : is_wrong ? "✗"
+                               : "✓",
+                    report::escape_all_punctuation(earlier.title),
+                    done.isEmpty() ? "" : " · " + report::escape_all_punctuation(to_utf8(done)));
+  }
+  return markdown;
 }
 
 /// Shows the step's text with the hints revealed so far, or with its explanation once it is done.
 void LessonPanel::update_text() {
   const LessonStep& current = step();
+  std::string already_read = folded_steps_markdown();
   std::string markdown =
-      "### " + report::escape_all_punctuation(current.title) + "\n\n" + current.text;
+      already_read + "### " + report::escape_all_punctuation(current.title) + "\n\n" + current.text;
   const bool is_done =
       displayed_grade_ && (displayed_grade_->is_correct || !is_exercise(current.action));
-  std::string already_read = markdown;  // all but the last hint or the explanation
+  if (is_done) already_read = markdown;
   for (std::size_t h = 0; h < progress_->current_attempt().hints_shown && !is_done; ++h) {
     already_read = markdown;
     markdown += "\n\n**" + to_utf8(tr("Hint %1:").arg(h + 1)) + "** " + current.hints[h];
@@ -154,17 +190,18 @@ void LessonPanel::update_text() {
                              .explanation_markdown(displayed_grade_->result);
   }
   text_view_->show_sheet(lesson(), {markdown});
-  if (!is_done && progress_->current_attempt().hints_shown == 0) return;
+  if (already_read.empty()) return;
   // Scroll once layout has set the view's size.
   QTimer::singleShot(0, text_view_,
                      [this, already_read] { text_view_->scroll_past(already_read); });
 }
 
 void LessonPanel::refresh_step_display() {
-  title_label_->setText(
-      QStringLiteral("<b>%1</b><br/><span style=\"color:%2\">%3</span>")
-          .arg(to_qstring(lesson().title).toHtmlEscaped(), theme_of(palette()).muted_text.name(),
-               tr("step %1 of %2").arg(progress_->step_index + 1).arg(lesson().steps.size())));
+  title_label_->setText(to_qstring(lesson().title));
+  position_label_->setText(
+      tr("step %1 of %2").arg(progress_->step_index + 1).arg(lesson().steps.size()));
+  restart_button_->setVisible(progress_->step_index > 0 ||
+                              !progress_->current_attempt().is_empty());
   update_text();
   for (QRadioButton* button : answer_buttons_) {
     button->hide();
@@ -199,6 +236,10 @@ void LessonPanel::update_answer_buttons_and_verdict() {
                                        : QString();
     answer_buttons_[i]->setText(prefix + to_qstring(current.answers[i].text).replace('&', "&&"));
     answer_buttons_[i]->setChecked(is_chosen);
+    // Once the answer is locked, the explanation needs the room of the other choices.
+    answer_buttons_[i]->setVisible(!correct_index || !prefix.isEmpty());
+    setTabOrder(i == 0 ? static_cast<QWidget*>(text_view_) : answer_buttons_[i - 1],
+                answer_buttons_[i]);
     // Lock a submitted answer without disabling the buttons, which would grey out their text.
     const bool is_final = progress_->current_attempt().answer_index.has_value();
     answer_buttons_[i]->setAttribute(Qt::WA_TransparentForMouseEvents, is_final);
@@ -211,13 +252,36 @@ void LessonPanel::update_answer_buttons_and_verdict() {
                                         : is_correct   ? theme.good
                                                        : theme.bad);
   verdict_label_->setPalette(colors);
-  verdict_label_->setText(
-      nothing_failed   ? tr("Nothing failed, so this question is not graded.")
-      : !correct_index ? tr("No answer matches the result, so this question is not graded.")
-      : is_correct     ? tr("Correct.")
-                       : tr("Not quite. Correct answer: %1.")
-                         .arg(to_qstring(current.answers[*correct_index].text)));
+  verdict_label_->setText(nothing_failed ? tr("Nothing failed, so this question is not graded.")
+                          : !correct_index
+                              ? tr("No answer matches the result, so this question is not graded.")
+                          : is_correct ? tr("Correct.")
+                                       : tr("Not quite."));
   update_buttons();
+}
+
+QString LessonPanel::action_button_text() const {
+  const bool has_result = displayed_grade_.has_value();
+  switch (step().action) {
+    case StepAction::simulate:
+      return has_result ? tr("Run it again") : tr("Run it");
+    case StepAction::show_spofs:
+      return tr("Show single points of failure");
+    case StepAction::compare:
+      return tr("Compare the two");
+    case StepAction::inject_failures:
+      return failure_stage_ == FailureStage::playing ? tr("Skip to the end")
+             : failure_stage_ != FailureStage::none  ? tr("Show me")
+             : has_result                            ? tr("Watch it again")
+                                                     : tr("Try it");
+    default:
+      return tr("Check");
+  }
+}
+
+bool LessonPanel::can_go_on() const {
+  return displayed_grade_ || is_exercise(step().action) ||
+         (step().action == StepAction::none && step().answers.empty());
 }
 
 void LessonPanel::update_buttons() {
@@ -232,26 +296,24 @@ void LessonPanel::update_buttons() {
   const bool has_result = displayed_grade_.has_value();
   const bool has_action =
       !has_exercise && (current.action != StepAction::none || !current.answers.empty());
-  run_step_button_->setVisible(has_action && (current.action != StepAction::none || !has_result));
-  run_step_button_->setEnabled((current.answers.empty() || selected_answer_index_ >= 0) &&
-                               (has_result || !step_action_started_));
-  run_step_button_->setText(
-      current.action == StepAction::simulate     ? has_result ? tr("Run it again") : tr("Run it")
-          : current.action == StepAction::show_spofs ? tr("Show single points of failure")
-      : current.action == StepAction::inject_failures
-          ? has_result ? tr("Watch it again") : tr("Inject the failure")
-      : current.action == StepAction::none ? tr("Check")
-                                           : tr("Compare the two"));
+  run_step_button_->setVisible(has_action && (current.action != StepAction::none || !has_result) &&
+                               failure_stage_ != FailureStage::awaits_click);
+  run_step_button_->setEnabled(
+      (current.answers.empty() || selected_answer_index_ >= 0) &&
+      (has_result || !step_action_started_ || failure_stage_ != FailureStage::none));
+  run_step_button_->setText(action_button_text());
   const bool is_unsolved = has_exercise && !(has_result && displayed_grade_->is_correct) &&
                            !(progress_->current_grade() && progress_->current_grade()->is_correct);
   back_button_->setEnabled(progress_->step_index > 0);
   next_button_->setText(progress_->step_index + 1 == lesson().steps.size() ? tr("Finish")
                         : is_unsolved                                      ? tr("Skip")
                                                                            : tr("Next"));
-  next_button_->setEnabled(has_result || !has_action);
-  // Qt would pass the focus of a button that is gone to the next in the chain: "End lesson".
-  if (had_focus && !run_step_button_->hasFocus()) next_button_->setFocus();
-  set_button_role(*run_step_button_, has_result ? ButtonRole::normal : ButtonRole::primary);
+  next_button_->setEnabled(!is_grading_ && can_go_on());
+  // Qt would pass the focus of a button that is gone to the next in the chain: "All lessons".
+  if (had_focus && (!run_step_button_->hasFocus() || has_result)) next_button_->setFocus();
+  set_button_role(*run_step_button_, has_result || failure_stage_ == FailureStage::playing
+                                         ? ButtonRole::normal
+                                         : ButtonRole::primary);
   set_button_role(*next_button_, next_button_->isEnabled() && !is_unsolved ? ButtonRole::primary
                                                                            : ButtonRole::normal);
 }
@@ -264,11 +326,13 @@ void LessonPanel::select_answer(int index) {
 
 void LessonPanel::run_step_action() {
   if (!is_active()) return;
+  if (failure_stage_ != FailureStage::none) return Q_EMIT step_action_requested();
   step_action_started_ = true;
   if (selected_answer_index_ >= 0)
     progress_->current_attempt().answer_index = selected_answer_index_;
   displayed_grade_.reset();
   refresh_step_display();
+  Q_EMIT progress_changed();
   step().action == StepAction::none ? grade_answer_against_result({})
                                     : Q_EMIT
                                       step_action_requested();
@@ -278,6 +342,7 @@ void LessonPanel::grade_answer_against_result(const LessonStepResult& result) {
   if (!is_active()) return;
   progress_->current_grade() = displayed_grade_ =
       grade_multiple_choice(step(), progress_->current_attempt(), result);
+  failure_stage_ = FailureStage::none;
   update_text();
   update_answer_buttons_and_verdict();
 }
@@ -287,6 +352,7 @@ void LessonPanel::reveal_next_hint() {
   attempt.hints_shown = std::min(attempt.hints_shown + 1, step().hints.size());
   if (displayed_grade_ && displayed_grade_->is_correct) displayed_grade_.reset();
   refresh_step_display();
+  Q_EMIT progress_changed();
 }
 
 void LessonPanel::record_attempt(const StudentStepAttempt& attempt, Grade grade) {
@@ -299,7 +365,7 @@ void LessonPanel::record_attempt(const StudentStepAttempt& attempt, Grade grade)
                 recorded.submission_count + 1,
                 recorded.hints_shown};
     progress_->current_grade() = grade;
-    progress_->all_attempts_saved = false;
+    Q_EMIT progress_changed();
   }
   displayed_grade_ = std::move(grade);
   refresh_step_display();
@@ -310,6 +376,23 @@ void LessonPanel::show_solution(const Grade& solution) {
       !earns_point(progress_->current_attempt(), progress_->current_grade());
   displayed_grade_ = solution;
   refresh_step_display();
+  Q_EMIT progress_changed();
+}
+
+void LessonPanel::show_starting_grade(Grade grade) {
+  displayed_grade_ = std::move(grade);
+  refresh_step_display();
+}
+
+void LessonPanel::set_grading_in_progress(bool is_grading) {
+  is_grading_ = is_grading;
+  exercise_box_->set_grading_in_progress(is_grading);
+  if (is_active()) next_button_->setEnabled(!is_grading && can_go_on());
+}
+
+void LessonPanel::set_failure_stage(FailureStage stage) {
+  failure_stage_ = stage;
+  update_buttons();
 }
 
 void LessonPanel::clear_grade() {
@@ -322,8 +405,7 @@ void LessonPanel::next_step() {
   if (!is_active()) return;
   if (progress_->step_index + 1 < lesson().steps.size())
     return go_to_step(progress_->step_index + 1);
-  std::ranges::any_of(lesson().steps, &LessonStep::is_scored) ? Q_EMIT last_step_completed()
-                                                              : end_lesson();
+  Q_EMIT last_step_completed();
 }
 
 void LessonPanel::previous_step() {

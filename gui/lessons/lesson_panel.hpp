@@ -43,6 +43,14 @@ class LessonPanel final : public QWidget {
   /// Shows `grade`, and records the attempt unless already solved or the solution was shown.
   void record_attempt(const StudentStepAttempt& attempt, Grade grade);
   void show_solution(const Grade& solution);
+  /// Shows how the design that an exercise starts with meets the goals. That is no attempt.
+  void show_starting_grade(Grade grade);
+  /// The student cannot leave a step while its grade is being computed.
+  void set_grading_in_progress(bool is_grading);
+  /// How far the failure of the current step is.
+  enum class FailureStage : unsigned char { none, awaits_click, awaits_button, playing };
+  void set_failure_stage(FailureStage stage);
+  FailureStage failure_stage() const { return failure_stage_; }
   /// Removes the displayed grade, because the design has changed since it was checked.
   void clear_grade();
 
@@ -52,7 +60,8 @@ class LessonPanel final : public QWidget {
   void step_action_requested();
   void end_lesson_requested();
   void save_requested();
-  /// Emitted after the last step, if the lesson has a score to show.
+  void restart_requested();
+  void progress_changed();
   void last_step_completed();
   void lesson_closed();
 
@@ -65,7 +74,10 @@ class LessonPanel final : public QWidget {
   void run_step_action();
   void reveal_next_hint();
   void refresh_step_display();
+  std::string folded_steps_markdown() const;
   void update_text();
+  QString action_button_text() const;
+  bool can_go_on() const;
   void update_answer_buttons_and_verdict();
   void update_buttons();
 
@@ -73,9 +85,13 @@ class LessonPanel final : public QWidget {
   std::unique_ptr<LessonProgress> progress_;
   int selected_answer_index_ = -1;
   bool step_action_started_ = false;
+  bool is_grading_ = false;
+  FailureStage failure_stage_ = FailureStage::none;
   std::optional<Grade> displayed_grade_;  ///< of the answer, or of an exercise's last check
 
-  QLabel* title_label_;
+  ThemedLabel* title_label_ = new ThemedLabel(FontSize::body, FontWeight::bold);
+  ThemedLabel* position_label_ =
+      new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   LessonTextView* text_view_;
   QWidget* question_box_ = nullptr;
   QLabel* question_label_ = nullptr;
@@ -87,6 +103,7 @@ class LessonPanel final : public QWidget {
   QPushButton* back_button_;
   QPushButton* next_button_;
   QPushButton* end_button_;
+  QPushButton* restart_button_ = make_button(ButtonRole::link, "restart-lesson");
   QPushButton* save_button_ = make_button(ButtonRole::link, "save-answers");
 };
 

@@ -7,6 +7,8 @@
 #include <QPrinter>
 #include <QRegularExpression>
 
+#include "gui/lessons/lesson_panel.hpp"
+#include "gui/lessons/saved_progress.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/saved_file.hpp"
@@ -28,14 +30,18 @@ LessonScorePage::LessonScorePage() {
   QPushButton* const print_button = make_button(ButtonRole::normal, "print-last-page");
   QPushButton* const back_button = make_button(ButtonRole::normal, "back-to-lesson");
   QPushButton* const end_button = make_button(ButtonRole::link, "close-lesson");
+  QPushButton* const next_button = make_button(ButtonRole::outline, "next-lesson");
+  auto* next_label = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
+  next_label->setWordWrap(true);
   auto* sidebar = new QVBoxLayout;
   sidebar->setSpacing(kSpacing);
   for (QWidget* widget : std::initializer_list<QWidget*>{label, student_name_edit_, hand_in_button,
                                                          save_button, print_button, status_label_})
     sidebar->addWidget(widget);
   sidebar->addStretch();
-  sidebar->addWidget(back_button);
-  sidebar->addWidget(end_button);
+  for (QWidget* widget :
+       std::initializer_list<QWidget*>{next_label, next_button, back_button, end_button})
+    sidebar->addWidget(widget);
   auto* layout = new QHBoxLayout(this);
   layout->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 2 * kSpacing);
   layout->setSpacing(4 * kSpacing);
@@ -48,7 +54,12 @@ LessonScorePage::LessonScorePage() {
     save_button->setText(tr("Save…"));
     print_button->setText(tr("Print…"));
     back_button->setText(tr("Back"));
-    end_button->setText(tr("End lesson"));
+    end_button->setText(tr("All lessons"));
+    next_button->setText(tr("Next lesson"));
+    next_button->setVisible(!next_lesson_path_.isEmpty());
+    next_label->setText(next_lesson_path_.isEmpty()
+                            ? QString()
+                            : to_qstring(read_lesson_metadata(to_utf8(next_lesson_path_)).title));
     status_label_->setText(
         tr("Hand in saves your answers and designs to a file for your teacher."));
     update_score_sheet();
@@ -58,21 +69,25 @@ LessonScorePage::LessonScorePage() {
   });
   connect(student_name_edit_, &QLineEdit::editingFinished, this,
           &LessonScorePage::update_score_sheet);
-  connect(hand_in_button, &QPushButton::clicked, this, [this] {
-    if (student_name_edit_->text().trimmed().isEmpty()) {
-      status_label_->setText(tr("Enter your name first."));
-      return student_name_edit_->setFocus();
-    }
-    save_with_dialog(tr("Hand in"), ".homework.yaml", tr("Homework (*.yaml)"),
-                     &LessonScorePage::save_homework);
-  });
+  connect(hand_in_button, &QPushButton::clicked, this, &LessonScorePage::hand_in);
   connect(save_button, &QPushButton::clicked, this, [this] {
     save_with_dialog(tr("Save score sheet"), ".pdf", tr("PDF (*.pdf);;Web page (*.html)"),
                      &LessonScorePage::save_score_sheet);
   });
+  connect(next_button, &QPushButton::clicked, this,
+          [this] { Q_EMIT lesson_requested(QString(next_lesson_path_)); });
   connect(print_button, &QPushButton::clicked, this, &LessonScorePage::print);
   connect(back_button, &QPushButton::clicked, this, &LessonScorePage::back_requested);
   connect(end_button, &QPushButton::clicked, this, &LessonScorePage::end_lesson_requested);
+}
+
+void LessonScorePage::hand_in() {
+  if (student_name_edit_->text().trimmed().isEmpty()) {
+    status_label_->setText(tr("Enter your name first."));
+    return student_name_edit_->setFocus();
+  }
+  save_with_dialog(tr("Hand in"), ".homework.yaml", tr("Homework (*.yaml)"),
+                   &LessonScorePage::save_homework);
 }
 
 void LessonScorePage::changeEvent(QEvent* event) {
@@ -83,6 +98,10 @@ void LessonScorePage::changeEvent(QEvent* event) {
 
 void LessonScorePage::show_progress(LessonProgress* progress) {
   progress_ = progress;
+  const std::optional<std::size_t> index =
+      progress != nullptr ? bundled_lesson_index(progress->lesson) : std::nullopt;
+  const std::vector<QString> paths = lesson_paths_for_ui_language();
+  next_lesson_path_ = index && *index + 1 < paths.size() ? paths[*index + 1] : QString();
   if (progress != nullptr)
     progress->homework.student_name = to_utf8(student_name_edit_->text().trimmed());
   retranslator_.retranslate();

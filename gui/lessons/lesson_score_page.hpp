@@ -26,6 +26,7 @@ class LessonScorePage final : public QWidget {
  Q_SIGNALS:
   void back_requested();
   void end_lesson_requested();
+  void lesson_requested(const QString& path);
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -35,6 +36,7 @@ class LessonScorePage final : public QWidget {
   void update_score_sheet();
   void save_with_dialog(const QString& title, const QString& extension, const QString& filter,
                         void (LessonScorePage::*write)(const QString&) const);
+  void hand_in();
   void print();
 
   LessonProgress* progress_ = nullptr;
@@ -42,6 +44,7 @@ class LessonScorePage final : public QWidget {
   LessonTextView* score_sheet_view_;
   QLineEdit* student_name_edit_;
   QLabel* status_label_;
+  QString next_lesson_path_;  ///< empty unless a bundled lesson follows
 };
 
 }  // namespace nines::gui

@@ -9,7 +9,6 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
-#include "engine/base/lists.hpp"
 #include "gui/lessons/lesson_panel.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
@@ -19,6 +18,7 @@ namespace {
 
 /// Item data role for the path of a recent lesson's saved copy; empty for a bundled lesson.
 constexpr int kCopyPathRole = Qt::UserRole + 1;
+constexpr int kProgressRole = Qt::UserRole + 2;  ///< a `Qt::CheckState`
 constexpr QSize kLessonThumbnailSize{128, 92};
 constexpr int kMinLessonCardWidth = 360;
 
@@ -84,6 +84,14 @@ void LessonsPage::lay_out_card(PaintedPage& page, const QModelIndex& card, CardL
                 pass == CardList::Pass::paint
                     ? thumbnails_->request(card.data(Qt::UserRole).toString())
                     : QPixmap());
+  if (const auto progress = card.data(kProgressRole).toInt(); progress != Qt::Unchecked) {
+    const bool is_done = progress == Qt::Checked;
+    const double below = kLessonThumbnailSize.height() + 2;
+    if (is_done) page.add_glyph(Glyph::check, {0, below, 16, 16}, &Theme::good);
+    page.add_text(is_done ? tr("finished") : tr("begun"),
+                  {FontSize::caption, is_done ? &Theme::good : &Theme::muted_text},
+                  {is_done ? 20.0 : 0.0, below}, kLessonThumbnailSize.width());
+  }
   const double x = kLessonThumbnailSize.width() + 1.5 * kSpacing;
   const double text_width = std::max(24.0, page.width() - x);
   const double y =
@@ -105,9 +113,7 @@ void LessonsPage::show_context_menu(QPoint position) {
 }
 
 void LessonsPage::remember_lesson(const Lesson& lesson) {
-  for (const char* language : {"en", "ko"}) {
-    if (contains(nines::bundled_lesson_paths(language), lesson.path)) return;
-  }
+  if (bundled_lesson_index(lesson)) return;
   recent_lessons_.add(lesson);
   thumbnails_->clear();  // the file may have been edited since it was last opened
   // Deferred, because the list may be emitting a click signal for an item that would be deleted.
@@ -118,7 +124,10 @@ QStringList LessonsPage::lesson_paths() const {
   QStringList paths;
   for (const RecentLessons::Entry& entry : recent_lessons_.entries()) paths << entry.path;
   for (const char* language : {"en", "ko"}) {
-    for (const std::string& path : bundled_lesson_paths(language)) paths << to_qstring(path);
+    for (const std::string& path : bundled_lesson_paths(language)) {
+      paths << to_qstring(path);
+      for (const std::string& earlier : earlier_edition_paths(path)) paths << to_qstring(earlier);
+    }
   }
   return paths;
 }
@@ -136,6 +145,10 @@ void LessonsPage::populate_lesson_list() {
                                            : metadata.author + " · " + metadata.description));
     item->setData(Qt::UserRole, path);
     item->setData(kCopyPathRole, copy_path);
+    item->setData(kProgressRole, saved_progress_.is_finished(metadata) ? Qt::Checked
+                                 : QFile::exists(saved_progress_.homework_path(metadata))
+                                     ? Qt::PartiallyChecked
+                                     : Qt::Unchecked);
     lesson_list_->addItem(item);
   }
   lesson_list_->arrange_cards();

@@ -18,7 +18,7 @@ struct LessonProgress {
   StepGrades grades;
   std::vector<std::string> edited_yaml_by_step;  ///< the student's design; empty if unedited
   std::size_t step_index = 0;
-  bool all_attempts_saved = true;  ///< no attempt or edit since the last save, print or hand-in
+  bool all_attempts_saved = true;  ///< if not remembered, then saved, printed or handed in
 
   /// Returns the answers to save. An unsolved exercise has its latest design, even if unchecked.
   HomeworkSubmission homework_with_drafts() const {
@@ -28,6 +28,17 @@ struct LessonProgress {
         saved.attempts[i].design_yaml = edited_yaml_by_step[i];
     }
     return saved;
+  }
+  /// Returns the design that the current step shows. A failure is repeated on the student's own
+  /// fix, unless that missed the goals and the lesson has a solution.
+  const std::string& current_design_yaml() const {
+    const bool is_repeated = current_step().design_before_fix != nullptr;
+    const std::size_t edited = step_index - (is_repeated ? 1 : 0);
+    if (is_repeated && earns_point(homework.attempts[edited], grades[edited]))
+      return homework.attempts[edited].design_yaml;
+    const bool shows_solution = is_repeated && lesson.steps[edited].comparison_or_solution_design;
+    return shows_solution || edited_yaml_by_step[edited].empty() ? current_step().design->yaml
+                                                                 : edited_yaml_by_step[edited];
   }
   const LessonStep& current_step() const { return lesson.steps[step_index]; }
   StudentStepAttempt& current_attempt() { return homework.attempts[step_index]; }

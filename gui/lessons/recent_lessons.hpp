@@ -11,6 +11,8 @@ class RecentLessons {
  public:
   explicit RecentLessons(const QString& folder) : folder_(folder) {}
 
+  const QDir& folder() const { return folder_; }
+
   struct Entry {
     QString copy_path;
     QString path;  ///< file to open: the original if it is still a lesson, else the copy

@@ -4,8 +4,6 @@
 
 #include <QApplication>
 
-#include "studies/teaching/playback/playback.hpp"
-
 namespace nines::gui {
 namespace {
 
@@ -117,26 +115,6 @@ QColor Theme::color_of(SeriesColor color) const {
       return border;
     case SeriesColor::muted:
       return muted_text;
-  }
-  return text;
-}
-
-QColor Theme::color_of(ComponentStatus status) const {
-  switch (status) {
-    case ComponentStatus::up:
-      return good;
-    case ComponentStatus::not_provisioned:
-      return divider;
-    case ComponentStatus::degraded:
-      return heat_scale[2];
-    case ComponentStatus::dependency_down:
-      return border;
-    case ComponentStatus::restarting:
-      return accent;
-    case ComponentStatus::host_or_domain_down:
-      return failover_border;
-    case ComponentStatus::failed:
-      return bad;
   }
   return text;
 }

@@ -12,10 +12,6 @@
 
 #include "studies/report/page/chart.hpp"
 
-namespace nines {
-enum class ComponentStatus : unsigned char;
-}
-
 namespace nines::gui {
 
 using report::SeriesColor;
@@ -47,7 +43,6 @@ struct Theme {
 
   QColor disabled_color() const;
   QColor color_of(SeriesColor color) const;
-  QColor color_of(ComponentStatus status) const;
   QColor group_color(std::size_t index) const { return group_colors[index % group_colors.size()]; }
 };
 

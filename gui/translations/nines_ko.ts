@@ -345,6 +345,38 @@
         <source>%1/s</source>
         <translation>%1/s</translation>
     </message>
+    <message>
+        <source>cut</source>
+        <translation>끊김</translation>
+    </message>
+    <message>
+        <source>%1 fail</source>
+        <translation>%1 실패</translation>
+    </message>
+    <message>
+        <source>%1 never sent</source>
+        <translation>%1건 미전송</translation>
+    </message>
+    <message>
+        <source>taking over</source>
+        <translation>이어받는 중</translation>
+    </message>
+    <message>
+        <source>requests queue for %1</source>
+        <translation>요청 대기 %1</translation>
+    </message>
+    <message>
+        <source>all data lost</source>
+        <translation>모든 데이터 유실</translation>
+    </message>
+    <message>
+        <source>%1 queued</source>
+        <translation>%1건 대기</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>포화</translation>
+    </message>
 </context>
 <context>
     <name>Measures</name>
@@ -1651,10 +1683,6 @@
         <translation>개요(&amp;O)</translation>
     </message>
     <message>
-        <source>Play&amp;back</source>
-        <translation>재생(&amp;B)</translation>
-    </message>
-    <message>
         <source>P&amp;roperties</source>
         <translation>속성(&amp;R)</translation>
     </message>
@@ -1681,10 +1709,6 @@
     <message>
         <source>Find single points of &amp;failure</source>
         <translation>단일 장애점 찾기(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Start or end pl&amp;ayback</source>
-        <translation>재생 시작 또는 끝(&amp;A)</translation>
     </message>
     <message>
         <source>P&amp;lay or pause</source>
@@ -1821,6 +1845,130 @@
     <message>
         <source>Live fi&amp;gures</source>
         <translation>실시간 수치(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Reduce &amp;motion</source>
+        <translation>움직임 줄이기(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Bre&amp;ak it</source>
+        <translation>고장 내기(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Back to e&amp;diting</source>
+        <translation>편집으로 돌아가기(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Save chart</source>
+        <translation>차트 저장</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::BreakIt</name>
+    <message>
+        <source>The topology has errors. See the Problems panel.</source>
+        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>This incident cannot be played.</source>
+        <translation>이 장애는 재생할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>That is already under way, or cannot happen now.</source>
+        <translation>이미 진행 중이거나 지금은 일어날 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The repair of %1 waits for a crew, or for something else to happen.</source>
+        <translation>%1의 수리는 수리 인력이나 다른 조건을 기다리고 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::BreakItBanner</name>
+    <message>
+        <source>requests; denser is more</source>
+        <translation>요청(촘촘할수록 많음)</translation>
+    </message>
+    <message>
+        <source>requests fail here</source>
+        <translation>요청이 실패하는 곳</translation>
+    </message>
+    <message>
+        <source>a write that the replica lacks</source>
+        <translation>복제본에 아직 없는 쓰기</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>고장 내기</translation>
+    </message>
+    <message>
+        <source>Click a part, cable or rack to break it; click again to repair it.</source>
+        <translation>장비, 케이블, 랙을 클릭하면 고장 나고, 다시 클릭하면 수리됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::CanvasInput</name>
+    <message>
+        <source>Start %1 with a bad version</source>
+        <translation>불량 버전으로 %1 시작</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>%1 시작</translation>
+    </message>
+    <message>
+        <source>Click to repair %1</source>
+        <translation>클릭하여 %1 수리</translation>
+    </message>
+    <message>
+        <source>Click to take %1 down</source>
+        <translation>클릭하여 %1 중단</translation>
+    </message>
+    <message>
+        <source>Click to break %1</source>
+        <translation>클릭하여 %1 고장 내기</translation>
+    </message>
+    <message>
+        <source>Click to cut %1</source>
+        <translation>클릭하여 %1 끊기</translation>
+    </message>
+    <message>
+        <source>Right-click a part to cut one of its cables</source>
+        <translation>케이블을 끊으려면 장비를 오른쪽 클릭하세요</translation>
+    </message>
+    <message>
+        <source>This design has no cable here to cut</source>
+        <translation>이 설계에는 여기에 끊을 케이블이 없습니다</translation>
+    </message>
+    <message>
+        <source>Isolate: cut all external links</source>
+        <translation>고립: 밖으로 나가는 모든 링크 끊기</translation>
+    </message>
+    <message>
+        <source>Partition from %1</source>
+        <translation>%1와(과) 네트워크 분할</translation>
+    </message>
+    <message>
+        <source>Fail until manually repaired</source>
+        <translation>고장 내기 (직접 수리할 때까지)</translation>
+    </message>
+    <message>
+        <source>Fail: %1</source>
+        <translation>고장: %1</translation>
+    </message>
+    <message>
+        <source>Repair now</source>
+        <translation>지금 수리</translation>
+    </message>
+    <message>
+        <source>Cut the link to %1</source>
+        <translation>%1 쪽 링크 끊기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::CanvasOverlay</name>
+    <message>
+        <source>%1 fail</source>
+        <translation>%1 실패</translation>
     </message>
 </context>
 <context>
@@ -2307,6 +2455,18 @@
         <source>Lessons (*.yaml)</source>
         <translation>실습 (*.yaml)</translation>
     </message>
+    <message>
+        <source>Failure to try</source>
+        <translation>일으켜 볼 고장</translation>
+    </message>
+    <message>
+        <source>Students break this part before their fix, and again after it</source>
+        <translation>학생이 고치기 전과 후에 이 부분을 고장 내 봅니다</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>없음</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::FileController</name>
@@ -2661,13 +2821,20 @@
         <source>Choose the folder of answers</source>
         <translation>답안 폴더 선택</translation>
     </message>
+    <message>
+        <source>Forget your answers, and start this lesson again?</source>
+        <translation>답을 지우고 이 실습을 처음부터 다시 할까요?</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonFlow</name>
+    <message>
+        <source>Click %1 to break it.</source>
+        <translation>%1 클릭: 고장을 내 보세요.</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonPanel</name>
-    <message>
-        <source>End lesson</source>
-        <translation>실습 끝내기</translation>
-    </message>
     <message>
         <source>Next</source>
         <translation>다음</translation>
@@ -2689,16 +2856,8 @@
         <translation>맞습니다.</translation>
     </message>
     <message>
-        <source>Not quite. Correct answer: %1.</source>
-        <translation>아쉽습니다. 답: %1.</translation>
-    </message>
-    <message>
         <source>Show single points of failure</source>
         <translation>단일 장애점 보기</translation>
-    </message>
-    <message>
-        <source>Inject the failure</source>
-        <translation>고장 내고 지켜보기</translation>
     </message>
     <message>
         <source>Compare the two</source>
@@ -2745,8 +2904,40 @@
         <translation>저장…</translation>
     </message>
     <message>
-        <source>Saves your answers so far. Open the file later to continue.</source>
-        <translation>지금까지의 답안을 저장합니다. 나중에 그 파일을 열면 이어서 할 수 있습니다.</translation>
+        <source>Start again</source>
+        <translation>처음부터</translation>
+    </message>
+    <message>
+        <source>Forgets your answers to this lesson</source>
+        <translation>이 실습의 답을 지웁니다</translation>
+    </message>
+    <message>
+        <source>Saves your answers so far, to continue on another computer.</source>
+        <translation>다른 컴퓨터에서 이어서 할 수 있게 지금까지의 답을 저장합니다.</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>실습 목록</translation>
+    </message>
+    <message>
+        <source>You said “%1”. It is “%2”.</source>
+        <translation>내 답: “%1”, 정답: “%2”</translation>
+    </message>
+    <message>
+        <source>Not quite.</source>
+        <translation>아쉽지만 아닙니다.</translation>
+    </message>
+    <message>
+        <source>Skip to the end</source>
+        <translation>끝으로 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>보여 주기</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>해 보기</translation>
     </message>
 </context>
 <context>
@@ -2774,10 +2965,6 @@
     <message>
         <source>Back</source>
         <translation>이전</translation>
-    </message>
-    <message>
-        <source>End lesson</source>
-        <translation>실습 끝내기</translation>
     </message>
     <message>
         <source>Hand in saves your answers and designs to a file for your teacher.</source>
@@ -2811,6 +2998,14 @@
         <source>Save answers</source>
         <translation>답안 저장</translation>
     </message>
+    <message>
+        <source>All lessons</source>
+        <translation>실습 목록</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>다음 실습</translation>
+    </message>
 </context>
 <context>
     <name>nines::gui::LessonsPage</name>
@@ -2833,6 +3028,14 @@
     <message>
         <source>Grade a folder…</source>
         <translation>폴더 채점…</translation>
+    </message>
+    <message>
+        <source>finished</source>
+        <translation>완료</translation>
+    </message>
+    <message>
+        <source>begun</source>
+        <translation>진행 중</translation>
     </message>
 </context>
 <context>
@@ -3062,6 +3265,18 @@
     <message>
         <source>&amp;Relation</source>
         <translation>관계(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Back to editing</source>
+        <translation>편집으로 돌아가기</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>고장 내기</translation>
+    </message>
+    <message>
+        <source>Watch requests flow, and click parts to fail them (F9)</source>
+        <translation>요청의 흐름을 보면서 장비를 클릭해 고장 냅니다(F9)</translation>
     </message>
 </context>
 <context>
@@ -3397,165 +3612,6 @@
     <message>
         <source>All properties</source>
         <translation>모든 속성</translation>
-    </message>
-</context>
-<context>
-    <name>nines::gui::PlaybackPanel</name>
-    <message>
-        <source>This incident cannot be played.</source>
-        <translation>이 장애는 재생할 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>real time</source>
-        <translation>실시간</translation>
-    </message>
-    <message>
-        <source>End playback</source>
-        <translation>재생 끝내기</translation>
-    </message>
-    <message>
-        <source>Start playback</source>
-        <translation>재생 시작</translation>
-    </message>
-    <message>
-        <source>Find an outage</source>
-        <translation>장애 찾기</translation>
-    </message>
-    <message>
-        <source>Jump to the next run in which a service goes down</source>
-        <translation>서비스가 중단되는 다음 실행</translation>
-    </message>
-    <message>
-        <source>run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
-        <source>Run number</source>
-        <translation>실행 번호</translation>
-    </message>
-    <message>
-        <source>skip idle time</source>
-        <translation>이벤트 없는 구간 건너뛰기</translation>
-    </message>
-    <message>
-        <source>Play or pause</source>
-        <translation>재생 또는 일시 정지</translation>
-    </message>
-    <message>
-        <source>Previous event (,)</source>
-        <translation>이전 이벤트로 (,)</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>이전 이벤트로</translation>
-    </message>
-    <message>
-        <source>Next event (.)</source>
-        <translation>다음 이벤트로 (.)</translation>
-    </message>
-    <message>
-        <source>Next event</source>
-        <translation>다음 이벤트로</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>속도</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>타임라인</translation>
-    </message>
-    <message>
-        <source>Event log</source>
-        <translation>이벤트 기록</translation>
-    </message>
-    <message>
-        <source>%1 per second</source>
-        <translation>1초에 %1</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>Cannot inject a fault into %1.</source>
-        <translation>%1: 고장 낼 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Cannot repair %1: it has not failed, or is waiting for a repair crew.</source>
-        <translation>%1: 수리 인력을 기다리는 중이거나 고장 나지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>There is no link to cut.</source>
-        <translation>끊을 링크가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Cut until manually repaired</source>
-        <translation>끊기 (직접 수리할 때까지)</translation>
-    </message>
-    <message>
-        <source>Fail until manually repaired</source>
-        <translation>고장 내기 (직접 수리할 때까지)</translation>
-    </message>
-    <message>
-        <source>Fail: %1</source>
-        <translation>고장: %1</translation>
-    </message>
-    <message>
-        <source>Repair now</source>
-        <translation>지금 수리</translation>
-    </message>
-    <message>
-        <source>Isolate: cut all external links</source>
-        <translation>고립: 밖으로 나가는 모든 링크 끊기</translation>
-    </message>
-    <message>
-        <source>Partition from %1</source>
-        <translation>%1와(과) 네트워크 분할</translation>
-    </message>
-    <message>
-        <source>Looking for an outage…</source>
-        <translation>장애를 찾는 중…</translation>
-    </message>
-    <message>
-        <source>No outage found in 100,000 simulated years.</source>
-        <translation>10만 년 동안 장애가 없습니다.</translation>
-    </message>
-    <message>
-        <source>Run %1: a service goes down after %2.</source>
-        <translation>실행 %1: %2 뒤에 서비스가 중단됩니다.</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>정상</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>중단</translation>
-    </message>
-    <message>
-        <source>, serving %1 of %2 requests/s</source>
-        <translation>, 초당 요청 %2건 중 %1건 처리</translation>
-    </message>
-    <message>
-        <source>lost writes: &lt;b&gt;%1&lt;/b&gt;</source>
-        <translation>유실된 쓰기: &lt;b&gt;%1&lt;/b&gt;</translation>
-    </message>
-    <message>
-        <source>%1 queued in %2</source>
-        <translation>%2에서 %1건 대기</translation>
-    </message>
-    <message>
-        <source>Play or pause (F10)</source>
-        <translation>재생 또는 일시 정지 (F10)</translation>
-    </message>
-    <message>
-        <source>Play back one run. Click a component to fail, repair or disconnect it.</source>
-        <translation>실행 1회를 지켜봅니다. 구성 요소를 클릭하면 고장 내거나 수리하거나 연결을 끊을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Cut the link to %1</source>
-        <translation>%1 쪽 링크 끊기</translation>
     </message>
 </context>
 <context>
@@ -4348,6 +4404,65 @@
     </message>
 </context>
 <context>
+    <name>nines::gui::SituationPanel</name>
+    <message>
+        <source>Service</source>
+        <translation>서비스</translation>
+    </message>
+    <message>
+        <source>Try next</source>
+        <translation>다음에 해 볼 것</translation>
+    </message>
+    <message>
+        <source>Repair all</source>
+        <translation>모두 수리</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>처음부터</translation>
+    </message>
+    <message>
+        <source>Served now</source>
+        <translation>지금 처리량</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <translation>전체 %1 중</translation>
+    </message>
+    <message>
+        <source>Failed requests</source>
+        <translation>실패한 요청</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>%1 동안</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>Lost writes</source>
+        <translation>유실된 쓰기</translation>
+    </message>
+    <message>
+        <source>%1 about to be lost</source>
+        <translation>%1건 유실 예정</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>일어난 일</translation>
+    </message>
+    <message>
+        <source>next</source>
+        <translation>다음</translation>
+    </message>
+    <message>
+        <source>Break %1</source>
+        <translation>%1 고장 내기</translation>
+    </message>
+</context>
+<context>
     <name>nines::gui::SlideView</name>
     <message>
         <source>No results yet.</source>
@@ -4450,10 +4565,6 @@
     <message>
         <source>Outline</source>
         <translation>개요</translation>
-    </message>
-    <message>
-        <source>Playback</source>
-        <translation>재생</translation>
     </message>
     <message>
         <source>Problems (%1)</source>
@@ -4628,6 +4739,112 @@
     <message>
         <source>Confidence interval</source>
         <translation>신뢰 구간</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::TimePanel</name>
+    <message>
+        <source>Previous event</source>
+        <translation>이전 이벤트로</translation>
+    </message>
+    <message>
+        <source>Play or pause</source>
+        <translation>재생 또는 일시 정지</translation>
+    </message>
+    <message>
+        <source>Next event</source>
+        <translation>다음 이벤트로</translation>
+    </message>
+    <message>
+        <source>Random failures</source>
+        <translation>무작위 고장</translation>
+    </message>
+    <message>
+        <source>Starts again, with parts that also fail by themselves</source>
+        <translation>장비가 저절로도 고장 나게 하여 처음부터 시작합니다</translation>
+    </message>
+    <message>
+        <source>Speed</source>
+        <translation>속도</translation>
+    </message>
+    <message>
+        <source>Auto speed</source>
+        <translation>자동 속도</translation>
+    </message>
+    <message>
+        <source>Real time</source>
+        <translation>실시간</translation>
+    </message>
+    <message>
+        <source>%1 per second</source>
+        <translation>1초에 %1</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>저장…</translation>
+    </message>
+    <message>
+        <source>Before your fix</source>
+        <translation>고치기 전</translation>
+    </message>
+    <message>
+        <source>After your fix</source>
+        <translation>고친 후</translation>
+    </message>
+    <message>
+        <source>Requests served and failed</source>
+        <translation>처리된 요청과 실패한 요청</translation>
+    </message>
+    <message>
+        <source>Save the drawing…</source>
+        <translation>구성도 저장…</translation>
+    </message>
+    <message>
+        <source>Save the chart…</source>
+        <translation>차트 저장…</translation>
+    </message>
+    <message>
+        <source>%1 after %2</source>
+        <translation>%2 후 %1</translation>
+    </message>
+    <message>
+        <source>%1 · paused</source>
+        <translation>%1 · 일시 정지</translation>
+    </message>
+    <message>
+        <source>%1 · %2 × real time</source>
+        <translation>%1 · %2배속</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::TrafficChart</name>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1건 실패</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>중단</translation>
+    </message>
+    <message>
+        <source>Partly down</source>
+        <translation>일부 중단</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>지금</translation>
+    </message>
+    <message>
+        <source>%1 until repaired</source>
+        <translation>수리할 때까지 %1</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>지금까지 %1</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "gui/window/actions.hpp"
 
+#include <QApplication>
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QPainter>
@@ -28,13 +29,14 @@ Actions::Actions(QWidget& window, Document& document, Workspace& workspace, File
   add_appearance_actions(appearance);
   add_navigation_actions();
   add_analysis_actions();
-  add_playback_actions();
+  add_break_it_actions();
   add({"about", QT_TR_NOOP("&About nines")}, [this] { show_about_dialog(); });
   add_import_actions(files);
   add_lesson_actions(lessons);
   const auto trigger = [this](const QString& name) { actions_.at(name)->trigger(); };
   connect(&workspace.start, &StartPage::action_requested, this, trigger);
   connect(&lessons, &LessonController::action_requested, this, trigger);
+  connect(&design_.time_panel, &TimePanel::action_requested, this, trigger);
   connect(&appearance, &Appearance::theme_changed, this, [this](const Theme& theme) {
     for (const auto& [action, name] : icon_names_) action->setIcon(themed_icon(name, theme));
   });
@@ -69,7 +71,7 @@ void Actions::add_file_actions(FileController& files) {
   add({"save-canvas", QT_TR_NOOP("Save &diagram…"), Keys("Ctrl+Shift+E")},
       [this] { save_diagram_picture(); });
   add({"save-charts", QT_TR_NOOP("Save all &charts and their data…"), Keys("Ctrl+E")},
-      [this] { workspace_.results.save_all_charts(&window_); });
+      [this] { save_charts(); });
   add({"save-figures", QT_TR_NOOP("Save all &metrics…"), Keys("Ctrl+Shift+C")},
       [this] { save_metrics(); });
   add({"print", QT_TR_NOOP("&Print…"), Keys::Print}, [this] { print(); });
@@ -210,6 +212,9 @@ void Actions::add_appearance_actions(Appearance& appearance) {
   check_if(add({"dark", QT_TR_NOOP("Dar&k theme"), Keys("Ctrl+Shift+D")},
                [&appearance] { appearance.set_dark_theme(!appearance.is_dark()); }),
            [&appearance] { return appearance.is_dark(); });
+  check_if(add({"reduce-motion", QT_TR_NOOP("Reduce &motion")},
+               [&appearance] { appearance.set_reduces_motion(!appearance.reduces_motion()); }),
+           [&appearance] { return appearance.reduces_motion(); });
   QAction* const present = add({"present", QT_TR_NOOP("&Presentation"), Keys("F11")}, [this] {
     workspace_.set_presentation_mode(actions_.at("present")->isChecked());
   });
@@ -252,7 +257,6 @@ void Actions::add_navigation_actions() {
   };
   add({"tray-problems", QT_TR_NOOP("&Problems"), Keys("Alt+1")}, panel(BottomPanel::problems));
   add({"tray-outline", QT_TR_NOOP("&Outline"), Keys("Alt+2")}, panel(BottomPanel::outline));
-  add({"tray-playback", QT_TR_NOOP("Play&back"), Keys("Alt+3")}, panel(BottomPanel::playback));
   QAction* const live = add({"live", QT_TR_NOOP("Live fi&gures"), Keys("Alt+4")}, [this] {
     workspace_.panels.wants_strip = !workspace_.panels.wants_strip;
     workspace_.panels.update_strip();
@@ -295,27 +299,34 @@ void Actions::add_analysis_actions() {
   });
 }
 
-void Actions::add_playback_actions() {
-  PlaybackPanel& playback = design_.playback;
-  add({"playback", QT_TR_NOOP("Start or end pl&ayback"), Keys("F9")}, [this, &playback] {
+void Actions::add_break_it_actions() {
+  BreakIt& run = design_.break_it;
+  add({"break-it", QT_TR_NOOP("Bre&ak it"), Keys("F9")}, [this, &run] {
     workspace_.commit_pending_edits();
-    workspace_.show_bottom_panel(BottomPanel::playback);
-    playback.is_in_playback_mode() ? playback.end_playback() : void(playback.begin_playback());
+    run.is_active() && workspace_.is_on_design_page() ? run.end()
+    : run.is_active()                                 ? workspace_.show_page(Page::design)
+                                                      : void(run.begin());
+  });
+  add({"leave-break-it", QT_TR_NOOP("Back to e&diting")}, [&run] {
+    QWidget* const popup = QApplication::activePopupWidget();
+    popup != nullptr ? void(popup->close()) : run.end();  // Esc closes an open list first
   });
   add({"play", QT_TR_NOOP("P&lay or pause"), Keys("F10")},
-      [&playback] { playback.is_playing() ? playback.pause() : playback.play(); });
-  add({"step", QT_TR_NOOP("&Next event"), {}, "step"}, [this, &playback] {
-    if (!playback.is_in_playback_mode()) workspace_.show_bottom_panel(BottomPanel::playback);
-    playback.step_forward();
-  });
-  add({"back", QT_TR_NOOP("Step &back one event"), {}, "back"},
-      [&playback] { playback.step_back(); });
-  // These shortcuts would swallow typed characters, so bind them only during playback.
-  connect(&workspace_, &Workspace::view_changed, this, [this, &playback] {
-    const bool is_bound = workspace_.is_on_design_page() && playback.is_in_playback_mode();
+      [&run] { run.is_playing() ? run.pause() : run.play(); });
+  add({"step", QT_TR_NOOP("&Next event"), {}, "step"}, [&run] { run.step_forward(); });
+  add({"back", QT_TR_NOOP("Step &back one event"), {}, "back"}, [&run] { run.step_back(); });
+  // These shortcuts would swallow keys that other views need, so bind them only during Break it.
+  const auto update = [this, &run] {
+    const bool is_bound = workspace_.is_on_design_page() && run.is_active();
+    const bool is_in_lesson = workspace_.lesson_panel.is_active();
     actions_.at("step")->setShortcut(Keys(is_bound ? "." : ""));
     actions_.at("back")->setShortcut(Keys(is_bound ? "," : ""));
-  });
+    actions_.at("leave-break-it")->setShortcut(Keys(is_bound && !is_in_lesson ? "Esc" : ""));
+    for (const char* name : {"leave-break-it", "play", "step", "back"})
+      actions_.at(name)->setEnabled(is_bound);
+  };
+  connect(&workspace_, &Workspace::view_changed, this, update);
+  update();
 }
 
 void Actions::add_import_actions(FileController& files) {
@@ -355,6 +366,7 @@ void Actions::add_lesson_actions(LessonController& lessons) {
 }
 
 void Actions::save_diagram_picture() {
+  design_.break_it.pause();
   const auto write = [this](const QString& path) {
     auto& result = workspace_.results.result_diagram();
     const bool shows_result = workspace_.current_page() == Page::results && result.isVisible();
@@ -362,6 +374,14 @@ void Actions::save_diagram_picture() {
     Q_EMIT status_message(tr("Exported the diagram to %1.").arg(QFileInfo(path).fileName()));
   };
   ask_and_save(&window_, tr("Save diagram"), "topology.svg", picture_file_filter(), write);
+}
+
+void Actions::save_charts() {
+  if (!workspace_.is_on_design_page() || !design_.break_it.is_active())
+    return workspace_.results.save_all_charts(&window_);
+  design_.break_it.pause();
+  ask_and_save(&window_, tr("Save chart"), "requests.png", picture_file_filter(),
+               std::bind_front(&TimePanel::save_charts, &design_.time_panel));
 }
 
 void Actions::save_metrics() {

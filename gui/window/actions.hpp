@@ -39,12 +39,13 @@ class Actions final : public QObject {
   void add_appearance_actions(Appearance& appearance);
   void add_navigation_actions();
   void add_analysis_actions();
-  void add_playback_actions();
+  void add_break_it_actions();
   void add_import_actions(FileController& files);
   void add_lesson_actions(LessonController& lessons);
   std::function<void()> unless_read_only(void (CanvasView::*edit)());
 
   void save_diagram_picture();
+  void save_charts();
   void save_metrics();
   void print();
   void show_about_dialog();

@@ -17,6 +17,7 @@ Appearance::Appearance(QWidget& window, QSettings& settings, Workspace& workspac
 
 void Appearance::restore() {
   set_dark_theme(settings_.value("dark", false).toBool());
+  set_reduces_motion(settings_.value("reduce-motion", false).toBool());
   set_text_size_percent(settings_.value("text-size", 100).toInt());
   const QString saved = settings_.value("language").toString();
   const QString of_system = QLocale::system().language() == QLocale::Korean ? "ko" : "en";
@@ -52,6 +53,12 @@ void Appearance::set_dark_theme(bool dark) {
   Q_EMIT theme_changed(theme);
   notify_appearance_changed(window_);
   workspace_.design.set_theme(theme);
+}
+
+void Appearance::set_reduces_motion(bool reduces) {
+  workspace_.design.break_it.reduces_motion = reduces;
+  settings_.setValue("reduce-motion", reduces);
+  Q_EMIT changed();
 }
 
 void Appearance::set_text_size_percent(int percent) {

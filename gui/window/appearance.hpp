@@ -1,4 +1,4 @@
-// The user's choices of language, theme and text size, which are kept between sessions.
+// The user's choices of language, theme, motion and text size, which are kept between sessions.
 #pragma once
 
 #include <array>
@@ -21,6 +21,8 @@ class Appearance final : public QObject {
   const QString& language() const { return language_; }
   void set_dark_theme(bool dark);
   bool is_dark() const { return is_dark_; }
+  void set_reduces_motion(bool reduces);
+  bool reduces_motion() const { return workspace_.design.break_it.reduces_motion; }
   void set_text_size_percent(int percent);
   int text_size_percent() const { return text_size_percent_; }
 

@@ -17,8 +17,9 @@ DesignViews::DesignViews(Document& document)
       editor(*new YamlEditor(document)),
       property_sheet(*new PropertySheet(document)),
       short_form(*new ShortPropertyForm(document)),
-      playback(*new PlaybackPanel(document, scene, canvas)),
-
+      break_it(document),
+      break_it_overlay(break_it, document, scene, canvas),
+      break_it_input(break_it, break_it_overlay, scene, canvas),
       palette(*new Palette),
       next_step_bar(*new NextStepBar(document, problems, relation_picker)),
       problems_table(document, problems),
@@ -53,7 +54,6 @@ DesignViews::DesignViews(Document& document)
   });
   connect(&short_form, &ShortPropertyForm::clone_requested, &canvas,
           &CanvasView::clone_selected_for_redundancy);
-  connect(&playback, &PlaybackPanel::active_changed, &outline, &Outline::update);
   // F2 and Delete go on working after a click on the bar.
   connect(next_step_bar.button(), &QPushButton::clicked, this, [this] {
     if (next_step_bar.button()->hasFocus()) canvas.setFocus();

@@ -1,13 +1,15 @@
 // The views of the design page. All show the same document, and follow one selection.
 #pragma once
 
+#include "gui/break_it/canvas_input.hpp"
+#include "gui/break_it/situation_panel.hpp"
+#include "gui/break_it/time_panel.hpp"
 #include "gui/canvas/canvas.hpp"
 #include "gui/canvas/next_step_bar.hpp"
 #include "gui/canvas/palette.hpp"
 #include "gui/document/editor.hpp"
 #include "gui/forms/property_sheet.hpp"
 #include "gui/forms/short_property_form.hpp"
-#include "gui/playback/playback_panel.hpp"
 #include "gui/window/tables.hpp"
 
 namespace nines::gui {
@@ -36,7 +38,12 @@ class DesignViews final : public QObject {
   YamlEditor& editor;
   PropertySheet& property_sheet;
   ShortPropertyForm& short_form;
-  PlaybackPanel& playback;
+  BreakIt break_it;
+  CanvasOverlay break_it_overlay;
+  CanvasInput break_it_input;
+  BreakItBanner& break_it_banner = *new BreakItBanner(break_it);
+  TimePanel& time_panel = *new TimePanel(break_it);
+  SituationPanel& situation_panel = *new SituationPanel(break_it);
   Palette& palette;
   NextStepBar& next_step_bar;
   ProblemsTable problems_table;

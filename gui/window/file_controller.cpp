@@ -50,8 +50,8 @@ FileController::FileController(QWidget& window, Document& document, Workspace& w
     set_recent_files(recent);
   };
   connect(&workspace.start, &StartPage::forget_file_requested, this, forget, Qt::QueuedConnection);
-  connect(&workspace.review, &ReviewPage::about_to_open_topology, &workspace.design.playback,
-          &PlaybackPanel::end_playback);
+  connect(&workspace.review, &ReviewPage::about_to_open_topology, &workspace.design.break_it,
+          &BreakIt::end);
   connect(&workspace.review, &ReviewPage::topology_opened, this, [this](const QStringList& paths) {
     if (paths.size() == 1 && !is_pipe_path(to_utf8(paths.front()))) add_recent_file(paths.front());
     workspace_.fix_finder.leave_to_import_review();
@@ -85,7 +85,7 @@ SaveChoice FileController::show_changes_dialog() {
 }
 
 void FileController::new_document() {
-  workspace_.design.playback.end_playback();
+  workspace_.design.break_it.end();
   document_.new_document();
   workspace_.show_page(Page::design);
 }
@@ -103,7 +103,7 @@ bool FileController::open(const QString& path) {
     import_configuration({path});
     return true;
   }
-  workspace_.design.playback.end_playback();
+  workspace_.design.break_it.end();
   try {
     document_.open(path);
   } catch (const std::exception& error) {
@@ -135,7 +135,7 @@ void FileController::import_configuration(QStringList paths) {
 }
 
 void FileController::open_yaml_as_unsaved_copy(const QString& yaml, const QString& name) {
-  workspace_.design.playback.end_playback();
+  workspace_.design.break_it.end();
   document_.open_text_as_unmodified(yaml, name);
   show_opened_document();
 }

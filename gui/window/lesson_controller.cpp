@@ -20,12 +20,13 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
       document_(document),
       workspace_(workspace),
       files_(files),
-      flow_({panel_, workspace.results, workspace.compare, workspace.design.playback, document,
-             workspace.design.scene,
+      flow_({panel_, workspace.results, workspace.compare, workspace.design.break_it,
+             workspace.design.break_it_input, workspace.design.break_it_banner,
+             workspace.design.time_panel, document, workspace.design.scene, workspace.design.canvas,
              std::bind_front(&FileController::open_yaml_as_unsaved_copy, &files)},
             nullptr) {
   files.open_lesson = [this](const QString& path) {
-    return is_homework_file(to_utf8(path)) ? resume_homework(path) : load_lesson(path);
+    return is_homework_file(to_utf8(path)) ? resume_homework(path) : continue_lesson(path);
   };
   connect(&workspace.lessons, &LessonsPage::action_requested, this,
           &LessonController::action_requested);
@@ -50,11 +51,7 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
             }
             Q_EMIT action_requested(name);
           });
-  connect(&panel_, &LessonPanel::last_step_completed, this, [this] {
-    workspace_.design.playback.end_playback();
-    workspace_.score.show_progress(&panel_.progress());
-    workspace_.show_score_page();
-  });
+  connect_progress();
   connect(&workspace.score, &LessonScorePage::back_requested, this,
           [this] { workspace_.show_page(Page::design); });
   const auto end_lesson = [this] {
@@ -68,9 +65,55 @@ LessonController::LessonController(QWidget& window, Document& document, Workspac
   });
 }
 
+void LessonController::connect_progress() {
+  const SavedProgress& saved = workspace_.lessons.saved_progress();
+  connect(&panel_, &LessonPanel::progress_changed, this,
+          [this, &saved] { panel_.progress().all_attempts_saved = saved.save(panel_.progress()); });
+  connect(&panel_, &LessonPanel::restart_requested, this, [this, &saved] {
+    if (QMessageBox::question(&window_, tr("Lesson"),
+                              tr("Forget your answers, and start this lesson again?")) !=
+        QMessageBox::Yes)
+      return;
+    saved.forget_answers(panel_.lesson());
+    workspace_.score.show_progress(nullptr);
+    panel_.begin_lesson(Lesson(panel_.lesson()));
+  });
+  connect(&panel_, &LessonPanel::last_step_completed, this, [this, &saved] {
+    workspace_.design.break_it.end();
+    saved.mark_finished(panel_.lesson());
+    if (std::ranges::none_of(panel_.lesson().steps, &LessonStep::is_scored))
+      return panel_.end_lesson();
+    workspace_.score.show_progress(&panel_.progress());
+    workspace_.show_score_page();
+  });
+  connect(&workspace_.score, &LessonScorePage::lesson_requested, this,
+          &LessonController::begin_lesson);
+}
+
 void LessonController::begin_lesson(const QString& path) {
   if (panel_.is_active() && to_qstring(panel_.lesson().path) == path) return;
-  if (files_.confirm_discard_changes()) load_lesson(path);
+  // The edits of a lesson's design are among its answers.
+  const bool has_lesson_design = panel_.is_active() && document_.path().isEmpty();
+  if (has_lesson_design || files_.confirm_discard_changes()) continue_lesson(path);
+}
+
+bool LessonController::continue_lesson(const QString& path) {
+  if (!load_lesson(path)) return false;
+  const QString answers = workspace_.lessons.saved_progress().homework_path(panel_.lesson());
+  if (QFile::exists(answers) && has_tasks_of(panel_.lesson(), to_utf8(answers)))
+    resume_from(to_utf8(answers));
+  return true;
+}
+
+void LessonController::resume_from(const std::string& homework_file) {
+  resuming_task_.start(
+      [this, lesson = panel_.lesson(), homework_file](const std::atomic<bool>& cancelled) {
+        return BackgroundTask::Completion(
+            [this, saved = SubmissionGrader(lesson, cancelled).grade_homework(homework_file)] {
+              workspace_.score.set_student_name(to_qstring(saved.homework.student_name));
+              panel_.resume(saved);
+            });
+      });
 }
 
 bool LessonController::confirm_discard_exercise_answers() {
@@ -113,14 +156,7 @@ bool LessonController::resume_homework(const QString& path) {
       continue;  // another lesson may have the same title
     }
     if (!load_lesson(lesson_path)) return false;
-    resuming_task_.start(
-        [this, lesson = panel_.lesson(), file](const std::atomic<bool>& cancelled) {
-          return BackgroundTask::Completion(
-              [this, saved = SubmissionGrader(lesson, cancelled).grade_homework(file)] {
-                workspace_.score.set_student_name(to_qstring(saved.homework.student_name));
-                panel_.resume(saved);
-              });
-        });
+    resume_from(file);
     return true;
   }
   Q_EMIT status_message(
@@ -184,8 +220,6 @@ void LessonController::show_lesson_errors(const QString& path, const QString& er
 }
 
 void LessonController::show_page_for(StepAction action) {
-  if (action == StepAction::inject_failures)
-    return workspace_.show_bottom_panel(BottomPanel::playback);
   workspace_.results.show_view(ResultsPage::View::summary);
   if (action == StepAction::simulate || action == StepAction::show_spofs)
     return workspace_.show_page(Page::results);
@@ -193,10 +227,12 @@ void LessonController::show_page_for(StepAction action) {
 }
 
 void LessonController::on_lesson_closed() {
+  resuming_task_.cancel();
   workspace_.score.show_progress(nullptr);
   Q_EMIT active_changed(false);
   workspace_.set_presentation_mode(false);
-  workspace_.design.playback.end_playback();
+  workspace_.design.break_it.end();
+  workspace_.lessons.populate_lesson_list();
   workspace_.results.set_starts_by_itself(true);
   // Discard the student's edits to the lesson's topology without asking to save them.
   if (document_.path().isEmpty()) document_.undo_stack().setClean();

@@ -36,6 +36,10 @@ class LessonController final : public QObject {
   void action_requested(const QString& name);
 
  private:
+  void connect_progress();
+  /// Loads a lesson, with the answers that are remembered for it.
+  bool continue_lesson(const QString& path);
+  void resume_from(const std::string& homework_file);
   bool load_lesson(const QString& path);
   bool resume_homework(const QString& path);
   void show_lesson_errors(const QString& path, const QString& errors);

@@ -114,7 +114,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     return;
   }
   workspace_.results.job().stop_with_partial_result();
-  workspace_.design.playback.pause();
+  workspace_.design.break_it.pause();
   settings_.setValue("geometry", saveGeometry());
   event->accept();
 }

@@ -33,7 +33,7 @@ class MainWindow final : public QMainWindow {
   CanvasView& canvas() { return workspace_.design.canvas; }
   YamlEditor& editor() { return workspace_.design.editor; }
   PropertySheet& property_sheet() { return workspace_.design.property_sheet; }
-  PlaybackPanel& playback_panel() { return workspace_.design.playback; }
+  BreakIt& break_it() { return workspace_.design.break_it; }
   NextStepBar& next_step_bar() { return workspace_.design.next_step_bar; }
   ResultsPage& results_page() { return workspace_.results; }
   ComparePage& compare_page() { return workspace_.compare; }

@@ -40,14 +40,14 @@ Menus::Menus(QMainWindow& window, Document& document, Workspace& workspace, cons
   QMenu& view = add_menu(nullptr, QT_TR_NOOP("&View"), {"zoom-in", "zoom-out", "fit", "-"});
   add_actions(view, {"page-design", "page-results", "page-compare", "page-plan", "page-studies",
                      "page-review", "page-lessons", "page-library", "-"});
-  add_actions(view, {"tray-problems", "tray-outline", "tray-playback", "live", "side-brief",
-                     "side-properties", "side-text", "-", "present", "dark"});
+  add_actions(view, {"tray-problems", "tray-outline", "live", "side-brief", "side-properties",
+                     "side-text", "-", "present", "dark", "reduce-motion"});
   add_menu(&view, QT_TR_NOOP("Text si&ze"),
            {"text-size-100", "text-size-125", "text-size-150", "text-size-175", "text-size-200"});
   add_menu(&view, QT_TR_NOOP("Lan&guage"), {"english", "korean"});
   add_menu(nullptr, QT_TR_NOOP("&Run"),
-           {"run", "pause", "stop", "-", "solve", "spof", "-", "playback", "play", "back", "step",
-            "-", "review"});
+           {"run", "pause", "stop", "-", "solve", "spof", "-", "break-it", "leave-break-it", "play",
+            "back", "step", "-", "review"});
   add_menu(nullptr, QT_TR_NOOP("&Help"), {"page-lessons", "page-library", "about"});
   add_toolbar();
   connect(&workspace.design.canvas, &CanvasView::context_menu_requested, this,
@@ -100,9 +100,23 @@ void Menus::add_toolbar() {
     row->addWidget(button);
     // With large text, the buttons of the plan need their room.
     connect(&workspace_, &Workspace::view_changed, button, [this, button] {
-      button->setVisible(workspace_.current_page() != Page::plan || text_scale() <= 1.5);
+      button->setVisible((workspace_.current_page() != Page::plan || text_scale() <= 1.5) &&
+                         !workspace_.design.break_it.is_active());
     });
   }
+  QPushButton* const break_it = make_button(ButtonRole::outline, "break-it");
+  row->addWidget(break_it);
+  connect(break_it, &QPushButton::clicked, actions_.by_name().at("break-it"), &QAction::trigger);
+  const auto update_break_it = [this, break_it] {
+    const bool is_active = workspace_.design.break_it.is_active();
+    break_it->setText(is_active ? tr("Back to editing") : tr("Break it"));
+    break_it->setToolTip(is_active ? "Esc"
+                                   : tr("Watch requests flow, and click parts to fail them (F9)"));
+    break_it->setVisible(workspace_.current_page() == Page::design &&
+                         (is_active || text_scale() <= 1.5));
+  };
+  connect(&workspace_, &Workspace::view_changed, break_it, update_break_it);
+  retranslator_.add_text_setter(update_break_it);
   row->addWidget(&workspace_.plan.export_buttons);
   connect(&workspace_, &Workspace::view_changed, this, [this] {
     workspace_.plan.export_buttons.setVisible(workspace_.current_page() == Page::plan);
@@ -113,14 +127,14 @@ void Menus::add_toolbar() {
 }
 
 void Menus::show_context_menu(const QString& element, QPoint global_pos) {
-  if (!workspace_.design.playback.is_in_playback_mode()) {
+  if (!workspace_.design.break_it.is_active()) {
     QMenu* const menu = make_what_if_menu(element);
     add_actions(*menu, {"-", "twin", "cut", "copy", "paste", "duplicate", "delete", "-"});
     menu->addMenu(relations_menu_);
     add_actions(*menu, {"link", "group", "domain", "service", "-", "layout"});
     menu->popup(global_pos);
-  } else if (!element.isEmpty()) {
-    QMenu* const menu = workspace_.design.playback.make_context_menu(element);
+  } else {
+    QMenu* const menu = workspace_.design.break_it_input.make_context_menu(element);
     menu->isEmpty() ? delete menu : menu->popup(global_pos);
   }
 }

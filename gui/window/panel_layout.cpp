@@ -20,16 +20,25 @@ PanelLayout::PanelLayout(const QWidget& window, DesignViews& views, LiveStrip& s
   for (QWidget* tab :
        std::initializer_list<QWidget*>{&views.short_form, &views.property_sheet, &views.editor})
     side_tabs_->addTab(tab, {});
-  for (QWidget* panel : std::initializer_list<QWidget*>{&views.problems_table.table,
-                                                        &views.outline.table, &views.playback})
+  for (QWidget* panel :
+       std::initializer_list<QWidget*>{&views.problems_table.table, &views.outline.table})
     bottom_panels_->addWidget(panel);
   auto* canvas_area = new QWidget;
-  auto* column = new QVBoxLayout(canvas_area);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
+  auto* row = new QHBoxLayout(canvas_area);
+  row->setContentsMargins(0, 0, 0, 0);
+  row->setSpacing(0);
+  auto* column = new QVBoxLayout;
+  auto* banner_row = new QHBoxLayout;
+  banner_row->addSpacing(2 * kSpacing);
+  banner_row->addWidget(&views.break_it_banner);
   column->addWidget(&views.next_step_bar);
+  column->addLayout(banner_row);
   column->addWidget(&views.canvas, 1);
   column->addWidget(&strip);
+  column->addWidget(&views.time_panel);
+  row->addLayout(column, 1);
+  row->addWidget(&views.situation_panel);
+  update_break_it_panels();
   canvas_and_bottom_panel_->addWidget(canvas_area);
   canvas_and_bottom_panel_->addWidget(bottom_panels_);
   canvas_and_bottom_panel_->setStretchFactor(0, 1);
@@ -58,6 +67,7 @@ void PanelLayout::retranslate() {
 }
 
 void PanelLayout::show_side_tab(SideTab tab) {
+  if (!lesson_panel_.is_active()) views_.break_it.end();
   if (side_tabs_->isHidden() && !is_presenting) close_bottom_panel();
   side_tabs_->setCurrentIndex(static_cast<int>(tab));
 }
@@ -89,23 +99,40 @@ bool PanelLayout::is_window_narrow() const {
 
 void PanelLayout::on_window_resized() {
   if (is_narrow_ != is_window_narrow()) resize_panels();
+  update_break_it_panels();
   update_strip();
 }
 
 void PanelLayout::update_strip() {
   constexpr int kMinHeightForCards = 700;
-  strip_.setVisible(wants_strip && !is_presenting && !views_.playback.is_in_playback_mode());
+  strip_.setVisible(wants_strip && !is_presenting && !views_.break_it.is_active());
   strip_.set_cards_visible(window_.height() >= scaled_px(kMinHeightForCards) &&
                            bottom_panels_->isHidden());
+}
+
+void PanelLayout::update_break_it_panels() {
+  const bool is_active = views_.break_it.is_active();
+  const bool has_side_panel = !lesson_panel_.is_active() && window_.width() >= scaled_px(800);
+  views_.situation_panel.setVisible(is_active && has_side_panel);
+  views_.situation_panel.setFixedWidth(std::max(288, scaled_px(256)));
+  views_.break_it_banner.setVisible(is_active);
+  views_.break_it_banner.setFixedHeight(std::min(scaled_px(64), window_.height() / 8));
+  views_.break_it_banner.set_tells_situation(!has_side_panel);
+  views_.time_panel.setVisible(is_active);
+  views_.time_panel.setFixedHeight(std::min(scaled_px(184), window_.height() * 36 / 100));
+  views_.time_panel.set_settings_visible(has_side_panel);
 }
 
 void PanelLayout::resize_panels() {
   is_narrow_ = is_window_narrow();
   update_strip();
+  update_break_it_panels();
+  views_.palette.setVisible(!is_presenting && !views_.break_it.is_active());
   const bool exercise_edits_properties =
       lesson_panel_.is_active() && !lesson_panel_.step().goals.editable_keys.empty();
   side_tabs_->setVisible((!is_presenting || exercise_edits_properties) &&
-                         (!is_narrow_ || bottom_panels_->isHidden()));
+                         (!is_narrow_ || bottom_panels_->isHidden()) &&
+                         !views_.break_it.is_active());
   const int width = window_.width();
   const int palette_width = scaled_px(is_narrow_ ? Palette::kIconOnlyWidth : 176);
   const int side_width = scaled_px(is_narrow_ ? 264 : 288);
@@ -117,6 +144,7 @@ void PanelLayout::resize_panels() {
   canvas_and_bottom_panel_->setSizes({height - panel_height, panel_height});
   lesson_and_pages.setSizes({2 * width / 5, 3 * width / 5});
   widen_text_view_if_shown();
+  views_.palette.doItemsLayout();  // the heights of its rows depend on its width
 }
 
 /// Gives the text view the width of its lines, and reduces the palette to its icons to make room.

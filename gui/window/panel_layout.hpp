@@ -12,7 +12,7 @@
 
 namespace nines::gui {
 
-enum class BottomPanel : unsigned char { problems, outline, playback };
+enum class BottomPanel : unsigned char { problems, outline };
 
 class PanelLayout final : public QObject {
   Q_OBJECT
@@ -25,10 +25,10 @@ class PanelLayout final : public QObject {
   void close_bottom_panel();
   bool is_open(BottomPanel panel) const;
   /// Sets the splitter sizes. If the window is narrow for its text size, the palette shows only
-  /// icons, and opening a bottom panel hides the side tabs.
+  /// icons, and opening a bottom panel hides the side tabs. Break it has panels in place of both.
   void resize_panels();
   void on_window_resized();
-  /// The strip gives way to presentations and playback, and its cards to a low window or a panel.
+  /// The strip gives way to presentations and Break it, and its cards to a low window or a panel.
   void update_strip();
   void retranslate();
 
@@ -43,6 +43,7 @@ class PanelLayout final : public QObject {
 
  private:
   bool is_window_narrow() const;
+  void update_break_it_panels();
   void widen_text_view_if_shown();
 
   const QWidget& window_;

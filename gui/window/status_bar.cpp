@@ -13,8 +13,7 @@ StatusBar::StatusBar(QStatusBar& bar, Workspace& workspace) : workspace_(workspa
   bar.setContentsMargins(kSpacing, 0, kSpacing, 0);
   message_label_->setObjectName("said");
   message_label_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-  for (const BottomPanel panel :
-       {BottomPanel::problems, BottomPanel::outline, BottomPanel::playback}) {
+  for (const BottomPanel panel : {BottomPanel::problems, BottomPanel::outline}) {
     QPushButton* const button = make_button(ButtonRole::compact);
     button->setCheckable(true);
     panel_buttons_.push_back(button);
@@ -31,7 +30,7 @@ StatusBar::StatusBar(QStatusBar& bar, Workspace& workspace) : workspace_(workspa
     (connect(&sender, &Sender::status_message, this, &StatusBar::show_message), ...);
   };
   show_messages_of(workspace, workspace.results, workspace.compare, workspace.plan,
-                   workspace.review, design, design.canvas, design.playback);
+                   workspace.review, design, design.canvas, design.break_it);
   connect(&workspace, &Workspace::view_changed, this, &StatusBar::update);
   connect(&workspace.results, &ResultsPage::snapshot_changed, this, &StatusBar::update);
   connect(&design.canvas, &DiagramView::zoom_changed, this, &StatusBar::update);
@@ -53,7 +52,7 @@ void StatusBar::update() {
   const auto problem_count = static_cast<int>(workspace_.design.problems.diagnostics().size());
   const QStringList labels{
       problem_count == 0 ? tr("No problems") : tr("Problems (%1)").arg(problem_count),
-      tr("Outline"), tr("Playback")};
+      tr("Outline")};
   for (int i = 0; i < labels.size(); ++i) {
     QPushButton* const button = panel_buttons_[static_cast<std::size_t>(i)];
     button->setText(labels[i]);

@@ -5,6 +5,7 @@
 #include <QTabBar>
 
 #include "gui/style/formatting.hpp"
+#include "studies/report/summary/incident_text.hpp"
 
 namespace nines::gui {
 
@@ -32,6 +33,7 @@ Workspace::Workspace(QMainWindow& window, Document& document, RecentLessons rece
     screens_->addWidget(screen);
   window.setCentralWidget(screens_);
   connect_pages();
+  connect_break_it();
   connect_comparisons();
   connect_studies();
   retranslate();
@@ -47,12 +49,6 @@ void Workspace::connect_pages() {
   connect(this, &Workspace::view_changed, &panels, &PanelLayout::update_strip);
   connect(&panels, &PanelLayout::bottom_panel_changed, this, &Workspace::view_changed);
   connect(&design, &DesignViews::side_tab_requested, this, &Workspace::show_side_tab);
-  connect(&design.playback, &PlaybackPanel::active_changed, this, [this](bool active) {
-    Q_EMIT view_changed();
-    design.next_step_bar.set_suppressed(active || panels.is_presenting);
-    if (panels.is_presenting)
-      active ? show_bottom_panel(BottomPanel::playback) : panels.close_bottom_panel();
-  });
   connect(&results, &ResultsPage::snapshot_changed, this,
           [this] { slides.show_snapshot(results.snapshot()); });
   connect(&results, &ResultsPage::edit_element_requested, this,
@@ -61,10 +57,6 @@ void Workspace::connect_pages() {
             design.canvas.select_and_show(name);
             show_side_tab(in_all_properties ? SideTab::properties : SideTab::brief);
           });
-  connect(&results, &ResultsPage::incident_selected, this, [this](const Incident& incident) {
-    show_bottom_panel(BottomPanel::playback);
-    design.playback.play_incident(incident);
-  });
   connect(&results.fixes(), &FixSection::import_review_requested, this, [this] {
     show_page(Page::review);
     review.start_review();
@@ -76,6 +68,34 @@ void Workspace::connect_pages() {
   connect(&live_strip, &LiveStrip::plan_requested, this, [this] { show_page(Page::plan); });
   connect(&slides, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
   connect(&review, &ReviewPage::state_changed, this, &Workspace::update_review_tab);
+}
+
+void Workspace::connect_break_it() {
+  connect(&design.break_it, &BreakIt::active_changed, this, [this](bool is_active) {
+    design.next_step_bar.set_suppressed(is_active || panels.is_presenting);
+    if (is_active) show_page(Page::design);
+    if (is_active) panels.close_bottom_panel();
+    panels.resize_panels();
+    design.canvas.zoom_to_fit_legibly();
+    if (is_on_design_page() && !lesson_panel.is_active()) design.canvas.setFocus();
+    Q_EMIT view_changed();
+  });
+  connect(&results, &ResultsPage::incident_selected, this, [this](const Incident& incident) {
+    design.break_it.play_incident(incident);
+    if (design.break_it.is_active()) show_page(Page::design);
+  });
+  // Nothing should happen unseen.
+  connect(this, &Workspace::view_changed, this, [this] {
+    if (!is_on_design_page() && design.break_it.is_playing()) design.break_it.pause();
+  });
+  design.situation_panel.known_incidents = [this] {
+    std::vector<Incident> incidents;
+    const DesignFiguresPtr figures = estimator.find(document_.validated_topology());
+    if (!figures || !figures->result) return incidents;
+    for (const auto& row : report::notable_incidents(ui_localiser(), figures->result->estimates, 2))
+      incidents.push_back(*row.incident);
+    return incidents;
+  };
 }
 
 void Workspace::connect_comparisons() {
@@ -184,18 +204,16 @@ void Workspace::set_presentation_mode(bool enabled) {
               : screens_->currentWidget() == &slides)
     return set_slides_full_screen(enabled);
   panels.is_presenting = enabled;
-  for (QWidget* widget : std::initializer_list<QWidget*>{&design.palette, page_tabs.cornerWidget(),
+  for (QWidget* widget : std::initializer_list<QWidget*>{page_tabs.cornerWidget(),
                                                          page_tabs.tabBar(), window_.statusBar()}) {
     widget->setVisible(!enabled);
   }
-  design.next_step_bar.set_suppressed(enabled || design.playback.is_in_playback_mode());
-  design.playback.set_advanced_controls_visible(!enabled);
+  design.next_step_bar.set_suppressed(enabled || design.break_it.is_active());
   results.set_controls_visible(!enabled);
   compare.set_controls_visible(!enabled);
   design.scene.clearSelection();
   Q_EMIT text_scale_changed();
-  design.playback.is_in_playback_mode() ? show_bottom_panel(BottomPanel::playback)
-                                        : panels.close_bottom_panel();
+  panels.close_bottom_panel();
   design.canvas.zoom_to_fit_legibly();
 }
 
@@ -235,8 +253,7 @@ bool Workspace::is_busy() const {
          results.result_diagram().is_busy() || results.is_writing_report() ||
          estimator.is_running() || fix_finder.is_running() ||
          live_strip.is_waiting_for_more_edits() || plan.is_running() ||
-         studies.job().is_running() || review.is_running() ||
-         design.playback.is_searching_for_outage() || results.cut_sets().is_running() ||
+         studies.job().is_running() || review.is_running() || results.cut_sets().is_running() ||
          design.problems.is_searching_for_fixes() || start.is_simulating_examples();
 }
 

@@ -73,7 +73,7 @@ class Workspace final : public QObject {
 
  Q_SIGNALS:
   void status_message(const QString& text);
-  /// Emitted after a switch of page or bottom panel, and when playback begins or ends.
+  /// Emitted after a switch of page or bottom panel, and when Break it begins or ends.
   void view_changed();
   void presentation_toggled(bool enabled);
   /// Emitted when `panels.is_presenting` has been set, on which the text size depends.
@@ -81,6 +81,7 @@ class Workspace final : public QObject {
 
  private:
   void connect_pages();
+  void connect_break_it();
   void connect_comparisons();
   void connect_studies();
   void set_slides_full_screen(bool enabled);

@@ -307,6 +307,7 @@ struct CompiledGroup {
     SignalId queue_has_space = kNone<SignalId>;  ///< false while full; kNone: unbounded queue
     /// False while members restart to clear the overload.
     SignalId not_restarting = kNone<SignalId>;
+    FluidId queue_delay = kNone<FluidId>;  ///< in seconds
   };
   std::optional<RetryStormState> overload;
   /// The measures and signals from which failover statistics are collected.

@@ -1,10 +1,10 @@
 // GUI benchmark: nines_gui_bench [FRAMES]. Prints the time to load, lay out and paint 10, 100 and
 // 1,000 components. Then prints the median and 95th percentile of the frame time while a canvas
 // with 500 components is panned during a simulation: first a network of racks, then a cluster with
-// pods, replicas and shards, which is also played back. Last, prints the longest stall of the event
-// loop in each of several interactions, as a ratio to the limit of 50 ms, and how soon the live
-// figures and the order of a plan follow an edit.
-// nines_gui_bench STORE… prints the time to open and chart each store, as a ratio to 2 s.
+// pods, replicas and shards, and of the frames of Break it. Last, prints the longest stall of the
+// event loop in each of several interactions, as a ratio to the limit of 50 ms, and how soon the
+// live figures and the order of a plan follow an edit. nines_gui_bench STORE… prints the time to
+// open and chart each store, as a ratio to 2 s.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -117,20 +117,26 @@ bool report_panning(MainWindow& window, int frames) {
   return is_ok;
 }
 
-/// Plays back the open topology, one event per frame. Returns false if playback did not start.
-bool report_playback(MainWindow& window, int frames) {
-  if (!window.playback_panel().begin_playback()) return false;
+/// Plays Break it at 60 frames a second, and fails or repairs `part` every ten seconds. A frame
+/// includes all that the window repaints. Returns false if Break it did not start.
+bool report_break_it(MainWindow& window, int frames, const char* part, double limit_ms) {
+  constexpr int kFramesPerClick = 600;
+  BreakIt& run = window.break_it();
+  if (!run.begin()) return false;
+  run.pause();
+  QTest::qWait(100);
   std::vector<double> frame_times_ms;
-  for (int i = 0; i < frames; ++i) {
+  for (int i = 0; i < 10 * frames; ++i) {
     QElapsedTimer timer;
     timer.start();
-    window.playback_panel().step_forward();
-    window.canvas().viewport()->repaint();
+    if (i % kFramesPerClick == 0) i / kFramesPerClick % 2 == 0 ? run.fail(part) : run.repair(part);
+    run.advance(1.0 / 60);
+    for (int round = 0; round < 2; ++round) QApplication::processEvents();  // update, then paint
     frame_times_ms.push_back(1e-6 * static_cast<double>(timer.nsecsElapsed()));
-    QTest::qWait(2);
   }
-  window.playback_panel().end_playback();
-  std::printf("playback: ");
+  run.end();
+  std::printf("Break it, %zu components, limit %.0f ms: longest %.0f ms, ",
+              window.scene().component_items().size(), limit_ms, std::ranges::max(frame_times_ms));
   print_frame_times(std::move(frame_times_ms));
   return true;
 }
@@ -163,12 +169,11 @@ bool report_event_loop_stalls(MainWindow& window, const QString& path) {
   }
   meter.report("typing");
   if (!stop_simulation(window)) return false;
-  window.workspace().show_bottom_panel(BottomPanel::playback);
-  window.playback_panel().set_speed(86400.0);
-  window.playback_panel().play();
+  window.break_it().begin();
+  window.break_it().fail("s1-1");
   QTest::qWait(600);
-  window.playback_panel().end_playback();
-  meter.report("playback");
+  window.break_it().end();
+  meter.report("Break it");
   return true;
 }
 
@@ -268,12 +273,16 @@ int main(int argc, char** argv) {
   }
   window.document().open_text_as_modified(
       QString::fromStdString(nines::test::rack_network_yaml(500)), {}, "large.yaml");
-  // Expand all collapsed stacks, so that every component is drawn.
+  bool is_ok = report_break_it(window, frames, "s1-1", 33);
+  // Expand all collapsed stacks, so that every component is drawn. The dots then stand still.
   for (const char* key : {"domain:rack*", "web"}) window.scene().toggle_expanded(key);
-  bool is_ok = report_panning(window, frames);
+  is_ok = report_panning(window, frames) && report_break_it(window, frames, "s1-1", 33) && is_ok;
   window.document().open_text_as_modified(cluster_yaml(), {}, "cluster.yaml");
   window.scene().toggle_expanded("app");
-  is_ok = report_panning(window, frames) && report_playback(window, frames) && is_ok;
+  is_ok =
+      report_panning(window, frames) && report_break_it(window, frames, "worker-1", 33) && is_ok;
+  window.document().open_text_as_modified(gui::test::kShopVersions.back(), {}, "shop.yaml");
+  is_ok = report_break_it(window, frames, "db-1", 16) && is_ok;
   is_ok = report_event_loop_stalls(window, folder.filePath("large.yaml")) && is_ok;
   return report_live_answers(window) && is_ok ? 0 : 1;
 }

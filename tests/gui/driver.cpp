@@ -44,6 +44,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
       return queued_dialog_answers_.isEmpty() ? SaveChoice::discard : original_save_prompt_();
     };
     window().workspace().show_side_tab(SideTab::properties);
+    window().break_it().set_speed(0.0);  // only commands move its clock
     document().now_ms = [this] { return fake_clock_ms_; };
     QObject::connect(&dialog_poll_timer_, &QTimer::timeout, &window(),
                      [this] { answer_menu_or_dialog(); });
@@ -103,6 +104,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
         }
       }
       handler->second();
+      window().break_it().pause();
     } catch (const std::runtime_error& error) {
       output_lines_ << "cannot: " + to_qstring(error.what());
     }
@@ -288,19 +290,11 @@ class ScriptedWindowDriver final : public MainWindowTest {
       items.model()->setData(items.currentIndex(), command_args_[3]);
   }
 
-  /// Clicks at a fraction of the timeline's width. With a second argument, zooms there instead.
-  void click_or_zoom_timeline() {
-    constexpr int kNamesWidth_px = 130;  // the column of names, left of the time axis
-    constexpr int kRightMargin_px = 8;
-    QWidget* viewport = find_widget<Timeline>("timeline").viewport();
-    const int left = scaled_px(kNamesWidth_px);
-    const QPointF at(
-        left + command_args_[0].toDouble() * (viewport->width() - left - kRightMargin_px), 30);
-    if (command_args_.size() > 1)
-      return send_wheel_event(viewport, at, command_args_[1].toInt(), Qt::ControlModifier);
-    QMouseEvent press(QEvent::MouseButtonPress, at, viewport->mapToGlobal(at), Qt::LeftButton,
-                      Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(viewport, &press);
+  /// Clicks at a fraction of the width of Break it's chart.
+  void click_in_traffic_chart() {
+    auto& chart = find_widget<TrafficChart>("traffic-chart");
+    QTest::mouseClick(&chart, Qt::LeftButton, {},
+                      {qRound(command_args_[0].toDouble() * chart.width()), chart.height() / 2});
   }
 
   /// Stops a simulation at its first result. Omits the estimates, because the run count varies.
@@ -482,17 +476,21 @@ class ScriptedWindowDriver final : public MainWindowTest {
            QApplication::clipboard()->setText(read_file_bytes(input_folder_ + command_args_[0]));
          }},
         {"clipboard", [&] { output_lines_ += QApplication::clipboard()->text().split('\n'); }},
-        {"point", [&] { click_or_zoom_timeline(); }},
+        {"point", [&] { click_in_traffic_chart(); }},
         {"interrupt", [&] { interrupt_simulation(); }},
-        {"seek", [&] { w.playback_panel().seek(command_args_[0].toDouble()); }},
-        {"fail", [&] { w.playback_panel().inject_failure(command_args_[0]); }},
-        {"mend", [&] { w.playback_panel().repair(command_args_[0]); }},
+        {"seek",  // from the start of what Break it shows
+         [&] { w.break_it().seek(w.break_it().origin_s() + command_args_[0].toDouble()); }},
+        {"fail", [&] { w.break_it().fail(command_args_[0]); }},
+        {"mend", [&] { w.break_it().repair(command_args_[0]); }},
         {"part",
-         [&] { w.playback_panel().partition_network(command_args_[0], command_args_.value(1)); }},
+         [&] {
+           w.workspace().design.break_it_input.partition_network(command_args_[0],
+                                                                 command_args_.value(1));
+         }},
         {"menu",
          [&] {
-           output_lines_ +=
-               describe_widget(*w.playback_panel().make_context_menu(command_args_[0]));
+           output_lines_ += describe_widget(
+               *w.workspace().design.break_it_input.make_context_menu(command_args_[0]));
          }},
         {"studies", [&] { print_sample_study_charts(); }},
         {"export", [&] { export_and_print_charts(); }},
@@ -581,7 +579,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
       output_lines_ << "the text beside the drawing is another:"
                     << diff_lines(document_text, editor_text);
     }
-    if (text_changed) {
+    if (text_changed && !window().break_it().is_active()) {
       const CanvasScene fresh_scene(document());
       const QStringList drawn_items = describe_scene_items(window().scene());
       // A fresh scene does not know which collapsed rows are expanded, so skip scenes with any.

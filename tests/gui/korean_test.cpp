@@ -320,8 +320,8 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
     w.show_page(page);
     wait_until_idle();
   }
-  ASSERT_TRUE(w.playback_panel().begin_playback());
-  for (int i = 0; i < 60; ++i) w.playback_panel().step_forward();
+  ASSERT_TRUE(w.break_it().begin());
+  for (int i = 0; i < 60; ++i) w.break_it().step_forward();
   QTest::qWait(50);
   std::set<std::string> english_texts;
   static const QRegularExpression markup_and_identifiers("<[^>]*>|&\\w+;|\\b\\S+[./_]\\S+");

@@ -29,9 +29,9 @@ TEST_F(Robustness, OpensEveryTopologyOfTheLibrary) {
     EXPECT_FALSE(window().scene().component_items().empty()) << name;
     window().canvas().grab();
     window().property_sheet().show_element(window().scene().component_items().begin()->first);
-    ASSERT_TRUE(window().playback_panel().begin_playback()) << name;
-    for (int i = 0; i < 3; ++i) window().playback_panel().step_forward();
-    window().playback_panel().end_playback();
+    ASSERT_TRUE(window().break_it().begin()) << name;
+    for (int i = 0; i < 3; ++i) window().break_it().step_forward();
+    window().break_it().end();
   }
 }
 
@@ -84,7 +84,7 @@ TEST_F(Robustness, EveryControlHasAnAccessibleName) {
     if (qobject_cast<QAbstractButton*>(w) || qobject_cast<QAbstractSpinBox*>(w) ||
         qobject_cast<QLineEdit*>(w) || qobject_cast<QComboBox*>(w) || qobject_cast<QSlider*>(w) ||
         qobject_cast<QAbstractItemView*>(w) || qobject_cast<QPlainTextEdit*>(w) ||
-        qobject_cast<CanvasView*>(w) || qobject_cast<Timeline*>(w)) {
+        qobject_cast<CanvasView*>(w) || qobject_cast<TrafficChart*>(w)) {
       controls.push_back(w);
     }
   }
@@ -108,9 +108,9 @@ TEST_F(Robustness, EveryControlHasAnAccessibleName) {
 }
 
 TEST_F(Robustness, CommonActionsHaveUniqueShortcuts) {
-  // The shortcuts for stepping through a playback exist only during playback.
+  // The shortcuts for stepping through a run exist only during Break it.
   window().open_library_topology("web-shop");
-  ASSERT_TRUE(window().playback_panel().begin_playback());
+  ASSERT_TRUE(window().break_it().begin());
   std::map<QString, QString> action_by_shortcut;
   std::set<std::string> without_shortcut;
   for (const auto& [name, action] : window().actions()) {
@@ -125,7 +125,8 @@ TEST_F(Robustness, CommonActionsHaveUniqueShortcuts) {
         << action_by_shortcut[keys].toStdString();
   }
   // The canvas handles F2 for "rename" itself. The other actions are too rare to need a shortcut.
-  EXPECT_EQ(without_shortcut, (std::set<std::string>{"about", "english", "korean", "rename"}));
+  EXPECT_EQ(without_shortcut,
+            (std::set<std::string>{"about", "english", "korean", "reduce-motion", "rename"}));
 }
 
 TEST_F(Robustness, SwitchesToTheDarkThemeAndBack) {

@@ -6,6 +6,7 @@
 
 #include "gui/review/review_page.hpp"
 #include "gui/style/formatting.hpp"
+#include "studies/teaching/playback/incident_replay.hpp"
 #include "tests/bench/rack_network.hpp"
 #include "tests/gui/live/shop.hpp"
 #include "tests/gui/review/sample_manifests.hpp"
@@ -79,14 +80,58 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   on_screen("properties");
   w.workspace().show_side_tab(SideTab::brief);
   w.scene().clearSelection();
-  w.workspace().show_bottom_panel(BottomPanel::playback);
-  w.playback_panel().begin_playback();
-  w.playback_panel().seek(3600.0);
-  w.playback_panel().inject_failure("db-1");
-  w.playback_panel().seek(3610.0);
-  on_screen("playback");
-  w.playback_panel().end_playback();
-  w.workspace().panels.close_bottom_panel();
+}
+
+/// Shows Break it `after_s` after `cause`.
+void break_and_pause(MainWindow& w, const Cause& cause, double after_s) {
+  BreakIt& run = w.break_it();
+  w.show_page(Page::design);
+  run.begin();
+  run.inject({cause});
+  run.seek(run.playback().now_s() + after_s);
+  run.pause();
+}
+
+void visit_break_it_screens(MainWindow& w, const ScreenCallback& on_screen) {
+  using enum Cause::Kind;
+  w.document().open_text_as_unmodified(kShopVersions.back(), "shop.yaml");
+  break_and_pause(w, {component, "db-1"}, 17);
+  on_screen("break-it");
+  break_and_pause(w, {component, "web-2"}, 8);
+  on_screen("break-it-balancer");
+  w.open_library_topology("split-brain");
+  break_and_pause(w, {component, "trunk"}, 40);
+  on_screen("break-it-partition");
+  w.open_library_topology("retry-storm");
+  break_and_pause(w, list_disruptions(w.document().displayed_topology()).front(), 600);
+  on_screen("break-it-overload");
+  w.open_library_topology("backup-never-tried");
+  break_and_pause(w, {event, "domain:cluster", "removal"}, 7200);
+  on_screen("break-it-restore");
+  w.break_it().end();
+}
+
+/// Goes through the lesson on load balancers, with the wrong prediction and the right fix.
+void visit_lesson_screens(MainWindow& w, const ScreenCallback& on_screen) {
+  LessonPanel& panel = w.lesson_panel();
+  const auto finish_step = [&] {
+    do {
+      panel.findChild<QPushButton*>("deed")->click();
+      wait_until_idle(w);
+    } while (panel.failure_stage() != LessonPanel::FailureStage::none);
+  };
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[1]);
+  panel.select_answer(0);
+  on_screen("lesson-predict");
+  for (; panel.step().fixes.empty(); panel.next_step()) finish_step();
+  Q_EMIT panel.exercise_box().fix_chosen(1);
+  on_screen("lesson-fix");
+  panel.next_step();
+  finish_step();
+  w.break_it().seek(w.break_it().playback().now_s() + 20);
+  w.break_it().pause();
+  on_screen("lesson");
+  panel.end_lesson();
 }
 
 void visit_live_screens(MainWindow& w, const ScreenCallback& on_screen) {
@@ -168,12 +213,12 @@ costs: {lifetime: 5y}
 
 void visit_exercise_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.lessons().begin_lesson(lesson_paths_for_ui_language()[11]);
-  while (w.lesson_panel().progress().step_index + 1 < w.lesson_panel().lesson().steps.size())
+  while (w.lesson_panel().step().action != StepAction::design_exercise)
     w.lesson_panel().next_step();
   w.scene().select({"lb-1"});
-  for (const char* button : {"exercise-twin", "check"}) w.findChild<QPushButton*>(button)->click();
+  w.findChild<QPushButton*>("exercise-twin")->click();
   on_screen("exercise");
-  w.lesson_panel().next_step();
+  for (int step = 0; step < 2; ++step) w.lesson_panel().next_step();
   on_screen("last-page");
   w.lesson_panel().end_lesson();
 }
@@ -246,15 +291,14 @@ void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& o
   w.workspace().show_start_page();
   when_ready("start");
   visit_design_screens(w, when_ready);
+  visit_break_it_screens(w, when_ready);
   visit_live_screens(w, when_ready);
   visit_result_screens(w, when_ready);
   visit_planning_screens(w, when_ready);
   w.show_page(Page::library);
   QTest::qWait(300);  // wait for the gallery's first thumbnails
   when_ready("gallery");
-  w.lessons().begin_lesson(lesson_paths_for_ui_language()[2]);
-  when_ready("lesson");
-  w.lesson_panel().end_lesson();
+  visit_lesson_screens(w, when_ready);
   visit_exercise_screens(w, when_ready);
   visit_review_screens(w, folder, when_ready);
 }

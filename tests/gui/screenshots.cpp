@@ -2,6 +2,7 @@
 //   nines_screenshots DIR [APPEARANCE…]: each screen, e.g. DIR/results-en-light-1366-100.png, by
 //     default in all 16 appearances
 //   nines_screenshots DIR film LANGUAGE [LESSON…]: each step of the lesson files, by default of all
+//   nines_screenshots DIR animation: the frames of a failover in Break it
 #include <cstdio>
 
 #include <QApplication>
@@ -9,6 +10,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "tests/gui/live/shop.hpp"
 #include "tests/gui/screens.hpp"
 
 namespace {
@@ -40,11 +42,12 @@ void save_lesson_frames(MainWindow& window, const QString& folder,
   };
   const auto button = [&](const char* name) { return window.findChild<QPushButton*>(name); };
   const auto press = [&](const char* name) {
-    if (!button(name)->isVisible()) return;
+    using enum LessonPanel::FailureStage;
+    if (!button(name)->isVisible() && window.lesson_panel().failure_stage() != awaits_click) return;
     button(name)->click();
-    while (window.is_busy() || !button("next")->isEnabled()) {
+    while (window.is_busy() || window.lesson_panel().failure_stage() == playing) {
       QTest::qWait(400);
-      if (window.playback_panel().is_playing()) save_frame();
+      if (window.break_it().is_playing()) save_frame();
     }
     save_frame();
   };
@@ -55,6 +58,8 @@ void save_lesson_frames(MainWindow& window, const QString& folder,
       save_frame();
       if (!step.answers.empty()) window.lesson_panel().select_answer(0);
       press("deed");
+      if (window.lesson_panel().failure_stage() != LessonPanel::FailureStage::none) press("deed");
+      if (!step.fixes.empty()) Q_EMIT window.lesson_panel().exercise_box().fix_chosen(0);
       if (is_exercise(step.action))
         window.scene().select({window.scene().component_items().begin()->first});
       press("exercise-twin");
@@ -66,6 +71,32 @@ void save_lesson_frames(MainWindow& window, const QString& folder,
     save_frame();
     window.lesson_panel().end_lesson();
   }
+}
+
+/// The primary of the shop fails, and its replica takes over.
+void save_animation_frames(MainWindow& window, const QString& folder) {
+  constexpr double kFrame_s = 0.04;  // with longer steps, the dots would seem to move backwards
+  window.resize(1060, 790);
+  window.document().open_text_as_unmodified(gui::test::kShopVersions.back(), "shop.yaml");
+  window.show_page(Page::design);
+  BreakIt& run = window.break_it();
+  run.begin();
+  run.pause();
+  QTest::qWait(200);
+  int frame = 0;
+  const auto film = [&](int frame_count, double simulated_s) {
+    run.set_speed(simulated_s / (frame_count * kFrame_s));
+    for (const int end = frame + frame_count; frame < end; ++frame) {
+      run.play();
+      run.advance(kFrame_s);
+      save_screenshot(window,
+                      QStringLiteral("%1/%2.png").arg(folder).arg(frame, 4, 10, QChar('0')));
+    }
+  };
+  film(12, 1.5);
+  run.fail("db-1");
+  film(45, 30.0);
+  film(18, 3.0);
 }
 
 }  // namespace
@@ -80,6 +111,11 @@ int main(int argc, char** argv) {
   MainWindow window(settings.path());
   window.files().ask_about_changes = [] { return SaveChoice::discard; };
   window.show();
+  if (arguments.value(1) == "animation") {
+    gui::test::WindowAppearance{"en"}.apply_to(window);
+    save_animation_frames(window, folder);
+    return 0;
+  }
   if (arguments.value(1) == "film") {
     gui::test::WindowAppearance{arguments.value(2, "en")}.apply_to(window);
     save_lesson_frames(window, folder,

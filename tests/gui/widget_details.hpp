@@ -78,8 +78,8 @@ inline void append_widget_details(QStringList& out, const QWidget& widget) {
     const_cast<DiagramView*>(canvas)->render(&painter, canvas->viewport()->rect());
   } else if (const auto* page_view = qobject_cast<const PaintedPageView*>(&widget)) {
     page_view->page().paint(painter);
-  } else if (const auto* timeline = qobject_cast<const Timeline*>(&widget)) {
-    timeline->paint(painter, {700, 300}, light_theme());
+  } else if (const auto* traffic = qobject_cast<const TrafficChart*>(&widget)) {
+    traffic->paint(painter, {700, 300}, light_theme());
   } else if (const auto* yaml = qobject_cast<const YamlEditor*>(&widget)) {
     for (QTextBlock text_block = yaml->document()->begin(); text_block.isValid();
          text_block = text_block.next()) {

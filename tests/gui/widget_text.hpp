@@ -261,9 +261,9 @@ inline QStringList describe_widget(const QWidget& widget) {
   } else if (const auto* yaml = qobject_cast<const YamlEditor*>(&widget)) {
     out << "selected: " + yaml->textCursor().selectedText();
     for (const auto& highlight : yaml->extraSelections()) out << highlight.cursor.selectedText();
-  } else if (const auto* timeline = qobject_cast<const Timeline*>(&widget)) {
+  } else if (const auto* traffic = qobject_cast<const TrafficChart*>(&widget)) {
     append_paint_description(out, [&](QPainter& p) {
-      timeline->paint(p, {700, 300}, light_theme());
+      traffic->paint(p, {700, 300}, light_theme());
     });
   } else if (const auto* items = qobject_cast<const QAbstractItemView*>(&widget)) {
     const QStringList rows = describe_model_rows(*items->model());

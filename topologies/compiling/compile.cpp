@@ -500,7 +500,9 @@ class TopologyCompiler {
       spec.name = service.name;
       spec.client = &system_.components[service.client_component];
       spec.has_workload = service.has_workload();
-      spec.has_load = spec.has_workload || needs_even_load(topology_, system_, service);
+      spec.has_load = spec.has_workload || (manual_faults_ == AddManualFaultMode::yes
+                                                ? can_have_even_load(service)
+                                                : needs_even_load(topology_, system_, service));
       spec.min_served_share = *service.spec.serves_at_least;
       spec.is_judged_by_time = service.spec.serves_at_least.is_explicit();
       spec.allows_partial_outage = spec.min_served_share > 0;

@@ -10,6 +10,7 @@ namespace nines {
 
 /// Whether each component except clients gets an extra failure mode, `kManualFaultMode`, which only
 /// the caller triggers and repairs. The random streams of all other modes are unaffected.
+/// Services then also get request rates wherever they can, so that their traffic can be shown.
 enum class AddManualFaultMode : unsigned char { no, yes };
 inline constexpr const char* kManualFaultMode = "by hand";
 

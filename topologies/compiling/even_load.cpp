@@ -58,11 +58,15 @@ class PartialFailureFinder {
 
 }  // namespace
 
+bool can_have_even_load(const TopologyService& service) {
+  return std::ranges::none_of(service.paths, [](const auto& p) { return p.queue.has_value(); }) &&
+         (!service.spec.serves_at_least.is_explicit() || *service.spec.serves_at_least > 0);
+}
+
 bool needs_even_load(const Topology& topology, const System& system,
                      const TopologyService& service) {
-  if (std::ranges::any_of(service.paths, [](const RequestPath& p) { return p.queue.has_value(); }))
-    return false;
-  if (service.spec.serves_at_least.is_explicit()) return *service.spec.serves_at_least > 0;
+  if (!can_have_even_load(service)) return false;
+  if (service.spec.serves_at_least.is_explicit()) return true;
   PartialFailureFinder finder(topology, system);
   return finder.can_fail_partly(service.dependencies) ||
          std::ranges::any_of(service.groups(), [&](std::size_t g) {

@@ -6,6 +6,9 @@
 
 namespace nines {
 
+/// False if requests pass a queue, or if the service counts as up however many of them fail.
+bool can_have_even_load(const TopologyService& service);
+
 /// False if the service is always either up or down, so that cheaper signals describe it fully.
 /// The components and groups of `system` must be wired.
 bool needs_even_load(const Topology& topology, const System& system,

@@ -4,7 +4,7 @@
 // them.
 //
 // A component is drawn only in its first domain and group. A hidden link appears when it is cut or
-// selected, and playback shows no traffic on it.
+// selected.
 #pragma once
 
 #include <map>

@@ -238,14 +238,14 @@ void prepare_overload(CompiledGroup& group, const OverloadSpec& spec, ModelBuild
   }
 }
 
-void compile_overload(const CompiledGroup& group, const PolicyInputs& inputs,
-                      const OverloadSpec& spec, ModelBuilder& model) {
+void compile_overload(CompiledGroup& group, const PolicyInputs& inputs, const OverloadSpec& spec,
+                      ModelBuilder& model) {
   const std::string prefix = group.name + "/overload";
   OverloadTracker::Config config;
   config.usage_source = inputs.group_usage_function;
   config.usage_offset = inputs.group_usage_output_offset;
   config.client_timeout_s = *spec.gives_up_after_s;
-  config.queue_delay = model.add_fluid(
+  config.queue_delay = group.overload->queue_delay = model.add_fluid(
       {prefix, 0.0, spec.longest_wait_s.value_or(std::numeric_limits<double>::infinity()), 0.0});
   config.answers_in_time = model.variable_tested_by(group.overload->on_time);
   config.has_backlog = model.variable_tested_by(group.overload->has_backlog);

@@ -14,7 +14,7 @@ Parameter overload_key();
 void prepare_overload(CompiledGroup& group, const OverloadSpec& spec, ModelBuilder& model);
 
 /// Adds the reaction that tracks the queueing delay of the group's members.
-void compile_overload(const CompiledGroup& group, const PolicyInputs& inputs,
-                      const OverloadSpec& spec, ModelBuilder& model);
+void compile_overload(CompiledGroup& group, const PolicyInputs& inputs, const OverloadSpec& spec,
+                      ModelBuilder& model);
 
 }  // namespace nines

@@ -68,6 +68,11 @@ bool self_check_lesson_step(const LessonStep& step, report::Language language,
     const Grade initial_grade =
         grade_attempt(step, {.design_yaml = step.design->yaml}, interrupt_flag());
     out += "   starting design\n" + format_goals(step_text, initial_grade, style);
+    for (const OfferedFix& fix : step.fixes) {
+      if (fix.design == step.comparison_or_solution_design) continue;
+      const Grade grade = grade_attempt(step, {.design_yaml = fix.design->yaml}, interrupt_flag());
+      out += "   " + fix.text + "\n" + format_goals(step_text, grade, style);
+    }
     if (step.comparison_or_solution_design)
       out += "   solution\n" + format_goals(step_text, solution_grade, style);
     is_good = !initial_grade.is_correct &&
@@ -75,8 +80,11 @@ bool self_check_lesson_step(const LessonStep& step, report::Language language,
     add_line("problem", initial_grade.is_correct ? "the starting design already meets all goals"
                         : is_good                ? ""
                                                  : "the solution misses a goal");
-    if (!step.comparison_or_solution_design)
-      add_line("note", "the step has no 'solution', so the goals may be impossible to meet");
+    if (!step.comparison_or_solution_design) {
+      add_line("note", step.fixes.empty()
+                           ? "the step has no 'solution', so the goals may be impossible to meet"
+                           : "no choice is marked 'right', so students cannot view a solution");
+    }
   } else {
     if (step.action != StepAction::find_exercise)
       add_line("result", step_text.result_text(solution_grade.result));
@@ -139,8 +147,8 @@ std::string format_step_grade(const LessonStep& step, std::size_t index,
               : "");
 }
 
-std::string format_grades(const Lesson& lesson, const GradedSubmission& submission,
-                          const report::AnsiStyle& style) {
+std::string format_grades(const GradedSubmission& submission, const report::AnsiStyle& style) {
+  const Lesson& lesson = *submission.lesson;
   const std::string& name = submission.homework.student_name;
   std::string out = fmt::format(
       "{}{}: {} of {}\n", style.bold(submission.file),
@@ -175,7 +183,7 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
         exit_code = std::max<int>(exit_code, kCheckFailed);
       options.output.csv
           ? submissions.push_back(graded)
-          : fmt::print("{}", format_grades(lesson, graded, report::AnsiStyle(options.output)));
+          : fmt::print("{}", format_grades(graded, report::AnsiStyle(options.output)));
     } catch (const report::UsageError&) {
       throw;
     } catch (const Interrupted&) {
@@ -188,7 +196,7 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
     }
   }
   // Grades that are redirected to a file go to a spreadsheet.
-  const std::string grades = report::grades_csv(lesson, submissions);
+  const std::string grades = report::grades_csv(submissions);
   report::print_stdout(std::filesystem::is_regular_file("/dev/stdout")
                            ? report::with_byte_order_mark_unless_ascii(grades)
                            : grades);

@@ -4,13 +4,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include "engine/run/simulator.hpp"
 #include "studies/interfaces/cli/input.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/json/trace_json.hpp"
-#include "studies/teaching/playback/playback.hpp"
+#include "studies/teaching/playback/tracer.hpp"
 
 namespace nines::cli {
 namespace {
@@ -81,14 +82,35 @@ void print_trace_line(const TraceLine& line, bool as_json, const report::AnsiSty
   }
 }
 
+/// Stops the run as soon as any service goes down.
+class StopAtOutageObserver final : public Observer {
+ public:
+  explicit StopAtOutageObserver(const System& system) : system_(system) {}
+  bool has_outage = false;
+  void on_run_begin(const ObserverRunView&) override { has_outage = false; }
+  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool up,
+                        EventSourceId) override {
+    const auto matches = [&](const CompiledService& s) { return s.available == signal; };
+    if (up || std::ranges::none_of(system_.services, matches)) return;
+    has_outage = true;
+    snapshot.control.stop_requested = true;
+  }
+
+ private:
+  const System& system_;
+};
+
 /// Returns the first run from `first_run` on in which a service goes down. Tries up to 10^6 runs.
-std::uint32_t first_run_with_outage(const System& system, std::uint64_t seed,
-                                    std::uint32_t first_run, double horizon_s) {
-  const auto run =
-      find_run_with_outage(system, seed, first_run, horizon_s, 1'000'000, interrupt_flag());
-  if (interrupt_flag().load()) return first_run;  // the caller checks the flag and exits
-  if (!run) throw std::runtime_error("--with-outage: no outage found in 1,000,000 runs");
-  return *run;
+std::uint32_t first_run_with_outage(const System& system, const SimulatorOptions& options,
+                                    std::uint32_t first_run) {
+  StopAtOutageObserver detector(system);
+  Simulator simulator(*system.model, options, {&detector});
+  for (std::uint32_t run = first_run; run - first_run < 1'000'000; ++run) {
+    simulator.begin_run(run);
+    simulator.advance(options.typical_horizon_s);
+    if (detector.has_outage || interrupt_flag().load()) return run;  // the caller checks the flag
+  }
+  throw std::runtime_error("--with-outage: no outage found in 1,000,000 runs");
 }
 
 int execute_trace(const TraceOptions& options) {
@@ -106,7 +128,7 @@ int execute_trace(const TraceOptions& options) {
                                            horizon_s};
   const std::uint32_t run =
       options.skip_to_run_with_outage
-          ? first_run_with_outage(system, simulator_options.seed, options.run_index, horizon_s)
+          ? first_run_with_outage(system, simulator_options, options.run_index)
           : options.run_index;
   if (interrupt_flag().load()) return interrupted_exit_code();
   Simulator simulator(*system.model, simulator_options, {&tracer}, &tracer);

@@ -2,35 +2,58 @@ nines-lesson: 1
 title: 15. Where the backup is kept
 about: What an off-site copy and an offline copy are for.
 steps:
-  - title: A backup in the same building
+  - title: Predict, then start a fire
     topology: backup-on-site
-    text: |
-      A database takes five writes a second, and is backed up every night to a NAS. About once in
-      seven years, a deletion, ransomware or a fire destroys both database servers. Restoring last
-      night's backup loses half a day of writes on average, or about 200,000.
-    question: How many writes are lost per year, on average?
+    text: A database has a replica, and a nightly backup on the *nas*. All are in one *building*.
+    question: The building burns. Which data survives?
     answers:
-      - {text: "about 30,000: half a day of writes once in seven years", below: 100000}
-      - {text: far more, from: 100000}
-    run: true
-    show: causes
-    judged_by: lost_a_year
+      - {text: all of it, below: 100}
+      - {text: all up to last night, from: 100, below: 1000000}
+      - {text: none, from: 1000000}
+    fail: building/fire
+    at: 252h
+    judged_by: lost_writes
+    explanation: The fire took the backup too. A backup helps only against the causes that spare it.
+  - title: Fix
+    design:
+      when_broken: {lost_writes: 1000000}
+      choices:
+        - text: Back up every 4 hours
+          set: {db.backups.nightly.every: 4h}
+        - text: A nightly copy in the cloud
+          set:
+            components.cloud: {kind: storage, domain: network}
+            db.backups.off-site: {from: nightly, every: 1d, ship: 6h, restore: 12h, by: cloud}
+          right: true
+  - title: Break again
+    again: true
     explanation: |
-      **{lost_a_year}** writes per year. A fire or ransomware destroys the NAS together with the
-      servers, and then every write is lost. A backup helps only against the causes that spare it.
-  - title: The 3-2-1 rule
-    topology: backup-3-2-1
-    text: |
-      Now a second backup goes to the cloud every night, and a tape goes to a safe elsewhere every
-      week. Ransomware reaches everything that is online, including the cloud copy.
-    question: How many writes are lost per year now?
+      The *cloud* copy survived. **{lost_writes}** writes were lost, and the service was back after
+      {outage}.
+  - title: Predict, then let ransomware in
+    text: Ransomware encrypts all that the *network* reaches.
+    question: Which data survives?
     answers:
-      - {text: none, below: 100}
-      - {text: less than a tenth as many, from: 100, below: 300000}
-      - {text: about half as many, from: 300000}
-    run: true
-    show: causes
-    judged_by: lost_a_year
+      - {text: the cloud copy, below: 1000000}
+      - {text: none, from: 1000000}
+    fail: network/ransomware
+    at: 252h
+    judged_by: lost_writes
+    explanation: The cloud copy is far away, but it is online.
+  - title: Fix
+    design:
+      when_broken: {lost_writes: 4000000}
+      choices:
+        - text: A copy in a second cloud
+          set:
+            components.cloud-2: {kind: storage, domain: network}
+            db.backups.second: {from: nightly, every: 1d, ship: 6h, restore: 12h, by: cloud-2}
+        - text: A weekly tape in a safe
+          set:
+            db.backups.tape: {from: nightly, every: 7d, ship: 12h, restore: 1d, by: indestructible}
+          right: true
+  - title: Break again
+    again: true
     explanation: |
-      **{lost_a_year}** per year. After a fire, the cloud copy loses half a day of writes. After
-      ransomware, only the tape is left, which loses half a week. No cause destroys all the copies.
+      Only the tape was left, and **{lost_writes}** writes were lost. Keep one copy elsewhere, and
+      one offline.

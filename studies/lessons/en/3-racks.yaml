@@ -2,46 +2,44 @@ nines-lesson: 1
 title: 3. What a second rack is worth
 about: Components that fail together are not redundant.
 steps:
-  - title: Two of everything
-    topology: two-racks-shared-power
-    text: |
-      There are two racks and at least two of every device. The areas on the canvas are **failure
-      domains**: when a domain fails, everything in it goes down.
-    question: What is the single point of failure?
-    answers:
-      - {text: the databases, point: db-1}
-      - {text: the power feed, point: "domain:feed"}
-      - {text: "there is none, everything is redundant", below: 1}
-    points: true
-    judged_by: points
-    explanation: |
-      Both racks depend on one power *feed*, so they go down together. Architecture diagrams often
-      leave out such common causes of failure.
-  - title: Watch the power fail
-    topology: two-racks-shared-power
-    text: |
-      In this playback the power *feed* fails. Nothing else breaks.
-    question: Does the shop stay up?
+  - title: Predict, then break a rack
+    topology: ../designs/one-feed
+    text: The grey areas are **failure domains**. When one fails, everything in it goes down.
+    question: The breaker of rack-a trips. Does the shop stay up?
     answers:
       - {text: "yes, on the other rack", below: 1s}
-      - {text: no, from: 1s}
-    fail: "domain:feed"
+      - {text: "no", from: 1s}
+    fail: rack-a
     judged_by: outage
     explanation: |
-      The components marked *no power* are not broken, but the shop is down until the feed is
-      repaired. Click the *feed* to repair it. Even then the servers need a few minutes to restart.
-  - title: A second feed
-    topology: two-racks-shared-power
-    text: |
-      Suppose that we add a second power feed, and that each rack stays up as long as either feed
-      works.
-    question: How many nines does the second feed add?
+      *rack-b* has one of everything, and serves all requests.
+  - title: Predict, then break the feed
+    text: Both racks get their power from the *feed*.
+    question: Are two racks enough against any one failure?
     answers:
-      - {text: less than one, below: 1}
-      - {text: between one and two, from: 1, below: 2}
-      - {text: two or more, from: 2}
-    compare_with: two-racks-dual-feeds
-    judged_by: nines_gained
+      - {text: "yes, there is two of everything", below: 1s}
+      - {text: "no", from: 1s}
+    fail: feed
+    judged_by: outage
     explanation: |
-      Downtime: **{downtime_change}** per year, a gain of {nines_gained} nines. Both designs were
-      simulated with the same random numbers, so the difference comes from the feed alone.
+      The servers with *no power* are not broken, but the shop is down. Drawings often leave out
+      such common causes.
+  - title: Fix
+    design:
+      most_points: 0
+      choices:
+        - text: A third rack with servers
+          set:
+            domains.rack-c: {in: feed, failures: {breaker: {mttf: 10y, mttr: 3h}}}
+            components.web-3: {type: server, domain: rack-c}
+            components.db-3: {type: server, domain: rack-c}
+        - text: A second feed for rack-b
+          set:
+            domains.feed-2: {failures: {power: {mttf: 3y, mttr: 2h}}}
+            domains.rack-b.in: feed-2
+          right: true
+    explanation: The shop is now down for **{downtime}** a year.
+  - title: Break again
+    again: true
+    explanation: |
+      *rack-b* keeps its power. A second rack is worth as much as it is independent of the first.

@@ -1,31 +1,54 @@
 nines-lesson: 1
 title: 5. Synchronous or asynchronous replication
-about: A remote replica costs either write latency or lost data.
+about: A replica costs either lost writes or availability, unless it may drop out.
 steps:
-  - title: Acknowledged writes
-    topology: two-sites-asynchronous
+  - title: Predict, then break the primary
+    topology: ../designs/one-replica
     text: |
-      A database has a replica 60 ms away. With asynchronous replication, the primary acknowledges a
-      write at once and sends it to the replica a little later. The dashed arrow is the replication
-      stream.
-    question: The primary fails and the replica takes over. What happens to the last 300 ms of writes?
+      The primary acknowledges each write at once, and sends it to the replica 300 ms later. It gets
+      20 writes a second.
+    question: The primary fails. How many acknowledged writes are lost?
     answers:
-      - {text: they are lost, from: 1}
-      - {text: they arrive later, below: 1}
+      - {text: "none, they arrive later", below: 1}
+      - {text: a handful, from: 1, below: 50}
+      - {text: hundreds, from: 50}
     fail: db-1
     judged_by: lost_writes
     explanation: |
-      **{lost_writes}** writes are lost, although each of them had been acknowledged to the user.
-  - title: Why not wait for the replica?
-    topology: two-sites-asynchronous
-    text: With synchronous replication, a write is acknowledged only once both servers have it, after a round trip of 120 ms. No acknowledged write is lost.
-    question: What does it cost besides the 120 ms?
-    answers:
-      - {text: nothing, below: 1.2}
-      - {text: "availability: no writes while either server is down", from: 1.2}
-    compare_with: two-sites-synchronous
-    judged_by: downtime_ratio
+      **{lost_writes}** writes never reached the replica, although users were told that they were
+      saved.
+  - title: Fix
+    design:
+      when_broken: {lost_writes: 0}
+      choices:
+        - text: Send writes after 100 ms
+          set: {db.replication.lag: 100ms}
+        - text: Acknowledge only when both have it
+          set: {db.replication: {mode: synchronous}}
+          right: true
+    explanation: This is **synchronous** replication.
+  - title: Break again
+    again: true
     explanation: |
-      *Downtime per year*: **{downtime_change}**, because writes stop whenever either server is
-      down. *Lost writes per year*: {lost_change}. Most products also offer a middle ground,
-      semi-synchronous replication.
+      Lost writes: **{lost_writes}**. But look at the chart. Why do some requests still fail?
+  - title: Predict, then break the replica
+    question: Only the replica fails. What do users notice?
+    answers:
+      - {text: nothing, below: 1s}
+      - {text: all writes fail, from: 1s}
+    fail: db-2
+    judged_by: outage
+    explanation: A write needs both servers, so it fails while either is down.
+  - title: Fix
+    design:
+      when_broken: {outage: 1min}
+      choices:
+        - text: A second synchronous replica
+          set: {components.db-3: {type: server}}
+        - text: Stop waiting for a failed replica
+          set: {db.replication: {mode: in_sync_set, degrade_after: 10s}}
+          right: true
+    explanation: The primary waits only for the replicas in its **in-sync set**.
+  - title: Break again
+    again: true
+    explanation: Writes paused for **{outage}**. Until the replica is back, they exist only once.

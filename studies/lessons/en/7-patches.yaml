@@ -2,32 +2,37 @@ nines-lesson: 1
 title: 7. A patch that nobody notices
 about: What planned maintenance costs, and when it is risky.
 steps:
-  - title: Patching two servers
-    topology: patched-in-turn
+  - title: Predict, then patch
+    topology: ../designs/patched-pair
     text: |
-      Every four weeks, early on Sunday, the servers are patched one at a time. Each is out of
-      service for 15 minutes. It is drained first, so it receives no requests.
-    question: How much downtime does the site have per year?
+      The servers are patched one at a time. Each is drained of its requests, and is away for 15
+      minutes.
+    question: Do users notice?
     answers:
-      - {text: more than six hours, from: 1h}
-      - {text: a few seconds, below: 1min}
-      - {text: about half an hour, from: 1min, below: 1h}
-    run: true
-    show: causes
-    judged_by: downtime
+      - {text: "no", below: 1}
+      - {text: "yes, half of the requests fail", from: 1}
+    fail: patches
+    judged_by: failed_requests
     explanation: |
-      **{downtime}** per year. Maintenance on one server causes no downtime as long as the other one
-      is up.
-  - title: During the patch
-    topology: one-server
-    text: While one server is out of service for patching, the site looks like this.
-    question: What is a single point of failure now?
-    answers:
-      - {text: "nothing, there are two servers", below: 1}
-      - {text: the remaining server, point: server}
-      - {text: the users, point: users}
-    points: true
-    judged_by: points
+      Failed requests: **{failed_requests}**. But during each patch, the other server was a single
+      point of failure.
+  - title: Break
+    text: Patch again. This time *web-2* fails 5 minutes into the patch of *web-1*.
+    fail: [patches, web-2]
+    apart: 5min
+    explanation: The site was down for **{outage}**, until *web-1* came back.
+  - title: Fix
+    design:
+      when_broken: {outage: 0s}
+      choices:
+        - text: Patch in 10 minutes
+          set: {maintenance.patches.takes: 10min}
+        - text: A third server
+          set: {components.web-3: {type: server}}
+          right: true
+    explanation: One spare is for maintenance, and one for a failure.
+  - title: Break again
+    again: true
     explanation: |
-      There is no redundancy until the first server is back. That is why the second patch waits for
-      the first server to return, and why you never patch both at once.
+      Only {failed_requests} requests failed, until the health checks noticed. *web-3* served the
+      rest.

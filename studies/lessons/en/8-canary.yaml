@@ -1,46 +1,35 @@
 nines-lesson: 1
-title: 8. The canary that saw nothing
-about: Deployments cause more outages than server failures do.
+title: 8. The canary
+about: More servers do not help against a bad release.
 steps:
-  - title: A deployment every Tuesday
-    topology: weekly-releases
+  - title: Predict, then release
+    topology: ../designs/ten-servers
     text: |
-      There are ten servers, and six are enough. Every Tuesday they get a new version. One version
-      in twenty is bad, and it takes half an hour for someone to notice.
-    question: How many nines does the shop have?
+      There are 10 servers, and 6 are enough. This week's release answers every request with an
+      error. Someone notices after 25 minutes.
+    question: Do the spare servers keep the shop up?
     answers:
-      - {text: about two, below: 3}
-      - {text: about four, from: 3, below: 5}
-      - {text: "more than six, there are ten servers", from: 5}
-    run: true
-    show: causes
-    judged_by: nines
+      - {text: "yes", below: 1min}
+      - {text: "no", from: 1min}
+    fail: release
+    judged_by: outage
     explanation: |
-      **{nines}** nines, or {downtime} of downtime per year. *Causes of downtime* shows why: the
-      deployments. A bad version reaches all ten servers, so an eleventh would not help.
-  - title: One server first
-    topology: canary-releases
-    text: Now one server, the **canary**, gets the new version first. Its error rate is checked every minute for 15 minutes.
-    question: How many outages per year remain?
-    answers:
-      - {text: "none, in most years", below: 0.5}
-      - {text: about one, from: 0.5, below: 2}
-      - {text: as many as before, from: 2}
-    run: true
-    show: causes
-    judged_by: outages
-    explanation: Only the canary is affected. A tenth of the requests fail for a few minutes, and the deployment is rolled back.
-  - title: A delayed failure
-    topology: canary-slow-poison
-    text: "The canary is the same, but now the bad version has a memory leak: servers fail after two hours."
-    question: How much downtime does the shop have per year now?
-    answers:
-      - {text: none, below: 1min}
-      - {text: a few minutes, from: 1min, below: 30min}
-      - {text: half an hour or more, from: 30min}
-    run: true
-    show: [causes, outage_duration]
-    judged_by: downtime
+      The release reached all servers. The shop was down for **{outage}**, and {failed_requests}
+      requests failed.
+  - title: Fix
+    design:
+      when_broken: {outage: 0s}
+      choices:
+        - text: Two more servers
+          set: {components.web-11: {type: server}, components.web-12: {type: server}}
+        - text: "One server first, and watch it"
+          set:
+            maintenance.release.steps: [{members: 1, pause: 15min}]
+            maintenance.release.bad.check: {interval: 1min, threshold: 1 %, failed_checks: 2}
+          right: true
+    explanation: That server is the **canary**. Its errors are counted every minute.
+  - title: Break again
+    again: true
     explanation: |
-      **{downtime}**. The canary looks healthy during its 15 minutes, and two hours later all ten
-      servers fail together. Monitoring must continue after a deployment.
+      Only the canary got the release, and **{failed_requests}** requests failed. A fault that shows
+      only after hours would still pass it.

@@ -2,37 +2,45 @@ nines-lesson: 1
 title: 1. 서버 1대
 about: 나인(9)의 뜻과 서버 한 대로 달성할 수 있는 가용성을 알아봅니다.
 steps:
-  - title: 예비 서버가 없는 서버 1대
-    topology: one-server
+  - title: 예측
+    topology: ../designs/first-server
     text: |
-      사용자들이 서버 한 대와 통신합니다. 소프트웨어는 45일쯤마다 고장 났다가 몇 분 만에 복구됩니다.
-      하드웨어는 몇 년마다 고장 나고 수리에 몇 시간이 걸립니다.
-  - title: 서버가 고장 났을 때
-    topology: one-server
-    text: 하나만 고장 나도 서비스가 중단되는 구성 요소를 **단일 장애점**(SPOF)이라고 합니다.
-    question: 여기서 단일 장애점은 무엇입니까?
+      이 서버의 소프트웨어는 45일마다 멈추고 몇 분 만에 복구됩니다. 하드웨어는 4년마다 고장 나고,
+      수리에는 평균 8시간이 걸립니다.
+    question: 사이트는 1년에 얼마나 중단됩니까?
     answers:
-      - {text: 없음, below: 1}
-      - {text: 사용자, point: users}
-      - {text: 서버, point: server}
-    points: true
-    judged_by: points
-    explanation: |
-      서버가 빨갛게 표시됩니다. *server*는 평균 고장 시간(MTTF)만큼 동작하고 평균
-      수리 시간(MTTR)만큼 멈춥니다. 동작하는 시간의 비율인 **가용성**은 MTTF /
-      (MTTF + MTTR)입니다.
-  - title: 나인으로 본 가용성
-    topology: one-server
-    text: 가용성 99%는 투 나인, 99.9%는 쓰리 나인입니다. 쓰리 나인은 한 해에 8시간 46분의 중단을 허용합니다.
-    question: 한 해에 중단이 얼마나 될까요?
-    answers:
-      - {text: 3시간쯤, from: 30min, below: 12h}
-      - {text: 5분쯤, below: 30min}
-      - {text: 3일쯤, from: 12h}
+      - {text: 몇 분, below: 30min}
+      - {text: 몇 시간, from: 30min, below: 12h}
+      - {text: 며칠, from: 12h}
     run: true
-    show: [yearly_downtime, failure_modes]
+    show: [failure_modes]
     judged_by: downtime
     explanation: |
-      연간 **{downtime}**, {nines} 나인입니다. *연간 중단 시간 분포*를 보면
-      대부분의 해는 훨씬 적고 몇몇 해는 훨씬 많습니다. 고장은 소프트웨어가 더 잦지만, *계기별
-      중단 시간*을 보면 오래 걸리는 하드웨어 수리의 비중이 가장 큽니다.
+      연간 **{downtime}**입니다. 사이트가 동작하는 시간의 비율을 **가용성**이라고 하며,
+      여기서는 {availability}, 즉 {nines} 나인입니다.
+  - title: 고장 내기
+    text: |
+      *server*의 하드웨어를 고장 내고 요청을 지켜보세요.
+    fail: server/hardware
+    explanation: |
+      사이트가 **{outage}** 동안 중단되었고 요청 {failed_requests}건이 실패했습니다.
+      혼자 고장 나도 서비스를 멈추는 부분을 **단일 장애점**이라고 합니다.
+  - title: 고치기
+    text: 한 가지만 개선할 예산이 있습니다.
+    design:
+      availability: 99.98 %
+      choices:
+        - text: 절반만큼 멈추는 소프트웨어
+          set: {types.server.failures.software.mttf: 90d}
+        - text: 1시간 만에 수리할 예비 부품
+          set: {types.server.failures.hardware.time_to_repair: lognormal(mean=1h cv=0.8)}
+          right: true
+    hints:
+      - 짧고 잦은 중단과 길고 드문 중단 중 어느 쪽이 1년에 더 긴지 생각해 보세요.
+    explanation: 이제 연간 중단 시간은 **{downtime}**입니다.
+  - title: 다시 고장 내기
+    text: |
+      *server*에 같은 고장을 다시 일으켜 보세요.
+    again: true
+    explanation: |
+      이번에는 **{outage}** 만에 복구되었습니다. 서버 한 대의 가용성은 수리 속도에 달려 있습니다.

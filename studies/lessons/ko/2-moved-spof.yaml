@@ -1,33 +1,43 @@
 nines-lesson: 1
 title: 2. 로드 밸런서 뒤의 서버 2대
-about: 이중화하면 약점은 없어지기 전에 먼저 다른 곳으로 옮겨 갑니다.
+about: 이중화하면 단일 장애점이 없어지지 않고 옮겨 가기도 합니다.
 steps:
-  - title: 서버 2대
-    topology: spof-moved
-    text: 이제 서버가 두 대이고, 한 대면 충분합니다. 두 서버 앞에 로드 밸런서가 있습니다.
-    question: 단일 장애점이 몇 개 남았습니까?
+  - title: 예측
+    topology: ../designs/one-balancer
+    text: 로드 밸런서가 요청을 서버 두 대에 나눕니다. 한 대만으로도 모든 요청을 처리할 수 있습니다.
+    question: 무엇 하나가 고장 나면 사이트가 멈춥니까?
     answers:
-      - {text: 서버가 이중화되었으므로 없음, below: 1}
-      - {text: 1개, from: 1, below: 2}
-      - {text: 3개, from: 2}
+      - {text: 없음, below: 1}
+      - {text: web-1, point: web-1}
+      - {text: lb-1, point: lb-1}
     points: true
     judged_by: points
+    explanation: 모든 요청이 *lb-1*을 지납니다. 이제 두 고장을 직접 확인해 봅니다.
+  - title: 서버 고장 내기
+    text: 로드 밸런서는 2초마다 각 서버를 확인합니다.
+    fail: web-1
     explanation: |
-      로드 밸런서(*lb*)가 빨갛게 표시됩니다. 단일 장애점이 옮겨 갔을 뿐입니다. 모든 요청은
-      여전히 장비 한 대를 지납니다.
-  - title: 이중화의 효과
-    topology: one-server
-    text: |
-      다시 서버(*server*) 한 대입니다. 앞 단계의 로드 밸런서는 5년마다 고장 나고
-      교체에 6시간쯤 걸리는 전용 장비입니다.
-    question: 서버 두 대와 로드 밸런서를 쓰면 중단 시간은…
-    answers:
-      - {text: 더 많음, from: 1.1}
-      - {text: 거의 그대로, from: 0.75, below: 1.1}
-      - {text: 뚜렷이 적음, below: 0.75}
-    compare_with: spof-moved
-    judged_by: downtime_ratio
+      헬스 체크가 고장을 감지하기 전까지 요청 {failed_requests}건이 실패했습니다. 그 뒤에는
+      *web-2*가 모두 처리했습니다.
+  - title: 로드 밸런서 고장 내기
+    text: 두 서버가 다시 동작합니다.
+    fail: lb-1
+    explanation: 두 서버 모두 동작하지만 요청이 도달하지 못합니다.
+  - title: 고치기
+    text: 장비를 한 대 더 살 수 있습니다.
+    design:
+      most_points: 0
+      choices:
+        - text: 세 번째 웹 서버
+          set: {components.web-3: {type: server}}
+        - text: 대기 로드 밸런서
+          set:
+            components.lb-2: {kind: load_balancer, type: balancer}
+            groups.edge: {policy: active_standby, members: lb-*, detection: vrrp}
+          right: true
+    explanation: 단일 장애점이 남지 않았습니다. 연간 중단 시간은 **{downtime}**입니다.
+  - title: 다시 고장 내기
+    again: true
     explanation: |
-      중단 시간이 연간 **{downtime_change}**. 전용 장비는 소프트웨어보다 드물게
-      고장 나므로 *연간 장애 횟수*는 줄었지만, 한 번의 장애는 더 깁니다. 해결책은 두 번째
-      로드 밸런서입니다.
+      이번에는 **{outage}** 만에 *lb-2*가 이어받았습니다. 두 번째 서버는 단일 장애점을 옮겼을
+      뿐입니다. 없애려면 요청이 지나는 모든 곳에 예비가 있어야 합니다.

@@ -2,46 +2,44 @@ nines-lesson: 1
 title: 3. 두 번째 랙의 효과
 about: 함께 고장 나는 것은 이중화가 아닙니다.
 steps:
-  - title: 모두 2개씩
-    topology: two-racks-shared-power
-    text: |
-      랙이 두 개이고 모든 장비가 두 대 이상입니다. 캔버스의 영역은 **장애 도메인**이며, 그 안의 구성 요소는
-      함께 고장 납니다.
-    question: 단일 장애점은 무엇입니까?
+  - title: 예측하고 랙 고장 내기
+    topology: ../designs/one-feed
+    text: 회색 영역은 **장애 도메인**입니다. 장애 도메인이 고장 나면 그 안의 모든 것이 멈춥니다.
+    question: rack-a의 차단기가 내려가면 쇼핑몰은 계속 동작합니까?
     answers:
-      - {text: 데이터베이스, point: db-1}
-      - {text: 전원, point: "domain:feed"}
-      - {text: 모두 이중화되었으므로 없음, below: 1}
-    points: true
-    judged_by: points
-    explanation: |
-      두 랙이 전원(*feed*) 하나를 함께 쓰므로 함께 멈춥니다. 이중화 구성도에서 빠뜨리기
-      쉬운 것이 이런 공통 원인입니다.
-  - title: 전원 고장 지켜보기
-    topology: two-racks-shared-power
-    text: |
-      재생에서 전원(*feed*)이 고장 납니다. 다른 것은 고장 나지 않습니다.
-    question: 쇼핑몰은 계속 동작합니까?
-    answers:
-      - {text: 다른 랙에서 계속 동작함, below: 1s}
+      - {text: 다른 랙에서 동작함, below: 1s}
       - {text: 중단됨, from: 1s}
-    fail: "domain:feed"
+    fail: rack-a
     judged_by: outage
     explanation: |
-      *전원 없음*으로 표시된 구성 요소는 고장 난 것이 아니라 **함께 멈춘** 것입니다.
-      전원이 수리될 때까지 서비스가 중단됩니다. *feed*를 클릭하면 수리할 수 있지만, 서버가
-      재시작하는 데 몇 분이 더 걸립니다.
-  - title: 두 번째 전원
-    topology: two-racks-shared-power
-    text: |
-      전원을 하나 더 둔다고 가정합니다. 각 랙은 두 전원 가운데 하나만 있으면 됩니다.
-    question: 두 번째 전원을 두면 가용성이 몇 나인 높아집니까?
+      *rack-b*에 모든 것이 하나씩 있어서 요청을 전부 처리합니다.
+  - title: 예측하고 전원 고장 내기
+    text: 두 랙 모두 *feed*에서 전원을 받습니다.
+    question: 랙 두 개면 어떤 고장 하나에도 충분합니까?
     answers:
-      - {text: 1 나인 미만, below: 1}
-      - {text: 1~2 나인, from: 1, below: 2}
-      - {text: 2 나인 이상, from: 2}
-    compare_with: two-racks-dual-feeds
-    judged_by: nines_gained
+      - {text: 모두 두 개씩이므로 충분함, below: 1s}
+      - {text: 충분하지 않음, from: 1s}
+    fail: feed
+    judged_by: outage
     explanation: |
-      중단 시간이 연간 **{downtime_change}**. 가용성은 {nines_gained} 나인 높아집니다. 두 설계에 같은 난수를
-      썼으므로 차이는 오직 전원 때문입니다.
+      *전원 없음*으로 표시된 서버는 고장 나지 않았지만 쇼핑몰은 중단되었습니다. 구성도에는 이런 공통 원인이
+      자주 빠져 있습니다.
+  - title: 고치기
+    design:
+      most_points: 0
+      choices:
+        - text: 서버가 든 세 번째 랙
+          set:
+            domains.rack-c: {in: feed, failures: {breaker: {mttf: 10y, mttr: 3h}}}
+            components.web-3: {type: server, domain: rack-c}
+            components.db-3: {type: server, domain: rack-c}
+        - text: rack-b에 두 번째 전원
+          set:
+            domains.feed-2: {failures: {power: {mttf: 3y, mttr: 2h}}}
+            domains.rack-b.in: feed-2
+          right: true
+    explanation: 이제 연간 중단 시간은 **{downtime}**입니다.
+  - title: 다시 고장 내기
+    again: true
+    explanation: |
+      *rack-b*에는 전원이 남아 있습니다. 두 번째 랙은 첫 번째 랙과 독립인 만큼만 가치가 있습니다.

@@ -2,31 +2,36 @@ nines-lesson: 1
 title: 7. 아무도 모르는 패치
 about: 계획된 작업에 드는 비용과 작업이 위험해지는 때를 알아봅니다.
 steps:
-  - title: 서버 2대의 패치
-    topology: patched-in-turn
-    text: |
-      4주에 한 번 일요일 새벽에 서버를 한 대씩 패치합니다. 한 대가 15분 동안 빠집니다. 그
-      서버에는 미리부터 요청을 보내지 않습니다.
-    question: 한 해에 사이트가 얼마나 중단될까요?
+  - title: 예측하고 패치하기
+    topology: ../designs/patched-pair
+    text: 서버를 한 대씩 패치합니다. 각 서버는 요청을 비운 뒤 15분 동안 빠집니다.
+    question: 사용자가 알아챕니까?
     answers:
-      - {text: 6시간 초과, from: 1h}
-      - {text: 몇 초, below: 1min}
-      - {text: 30분쯤, from: 1min, below: 1h}
-    run: true
-    show: causes
-    judged_by: downtime
+      - {text: 알아채지 못함, below: 1}
+      - {text: 요청의 절반이 실패함, from: 1}
+    fail: patches
+    judged_by: failed_requests
     explanation: |
-      연간 **{downtime}**입니다. 다른 서버가 요청을 처리하는 동안에는 한 대를 작업해도 중단이 없습니다.
-  - title: 패치하는 15분
-    topology: one-server
-    text: 서버 한 대가 패치로 빠져 있는 동안 사이트는 이런 모습입니다.
-    question: 지금은 무엇이 단일 장애점입니까?
-    answers:
-      - {text: 서버가 2대이므로 없음, below: 1}
-      - {text: 남은 서버, point: server}
-      - {text: 사용자, point: users}
-    points: true
-    judged_by: points
+      실패한 요청은 **{failed_requests}**건입니다. 하지만 패치하는 동안에는 남은 서버가 단일
+      장애점이었습니다.
+  - title: 고장 내기
+    text: 다시 패치합니다. 이번에는 *web-1*의 패치가 시작되고 5분 뒤에 *web-2*가 고장 납니다.
+    fail: [patches, web-2]
+    apart: 5min
     explanation: |
-      첫 번째 서버가 돌아올 때까지 다른 서버는 혼자입니다. 그래서 두 번째 패치는 첫 번째 서버가 돌아오기를 기다리고,
-      아무도 두 대를 한꺼번에 패치하지 않습니다.
+      *web-1*이 돌아올 때까지 사이트가 **{outage}** 동안 중단되었습니다.
+  - title: 고치기
+    design:
+      when_broken: {outage: 0s}
+      choices:
+        - text: 10분 만에 패치하기
+          set: {maintenance.patches.takes: 10min}
+        - text: 세 번째 서버
+          set: {components.web-3: {type: server}}
+          right: true
+    explanation: 예비 한 대는 작업에, 한 대는 고장에 대비합니다.
+  - title: 다시 고장 내기
+    again: true
+    explanation: |
+      헬스 체크가 감지할 때까지 요청 {failed_requests}건만 실패했습니다. 나머지는
+      *web-3*이 처리했습니다.

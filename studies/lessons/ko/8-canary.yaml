@@ -1,46 +1,35 @@
 nines-lesson: 1
-title: 8. 아무것도 보지 못한 카나리
-about: 서비스는 서버 고장보다 배포 때문에 더 자주 중단됩니다.
+title: 8. 카나리
+about: 서버를 늘려도 잘못된 릴리스는 막지 못합니다.
 steps:
-  - title: 화요일마다 하는 배포
-    topology: weekly-releases
+  - title: 예측하고 배포하기
+    topology: ../designs/ten-servers
     text: |
-      서버가 열 대이고 여섯 대면 충분합니다. 화요일마다 새 버전을 받는데, 20번 중 1번은 잘못된 버전이고 누군가
-      알아챌 때까지 30분이 걸립니다.
-    question: 이 쇼핑몰의 가용성은 몇 나인입니까?
+      서버는 10대이고 6대면 충분합니다. 이번 주 릴리스는 모든 요청에 오류로 응답합니다. 25분 뒤에
+      누군가 알아챕니다.
+    question: 예비 서버 덕분에 쇼핑몰이 계속 동작합니까?
     answers:
-      - {text: 약 2 나인, below: 3}
-      - {text: 약 4 나인, from: 3, below: 5}
-      - {text: 서버가 10대이므로 6 나인 초과, from: 5}
-    run: true
-    show: causes
-    judged_by: nines
+      - {text: 동작함, below: 1min}
+      - {text: 중단됨, from: 1min}
+    fail: release
+    judged_by: outage
     explanation: |
-      **{nines}** 나인이고, 연간 중단 시간은 {downtime}입니다. *중단 원인*을 보세요. 원인은 배포입니다. 잘못된 버전은 열 대 모두에
-      있고, 열한 번째 서버에도 있을 것입니다.
-  - title: 1대에 먼저 배포
-    topology: canary-releases
-    text: 이제 한 대가 먼저 새 버전을 받습니다. 15분 동안 매분 그 오류를 셉니다.
-    question: 한 해에 장애가 몇 회 남을까요?
-    answers:
-      - {text: "대부분의 해에 한 번도 없음", below: 0.5}
-      - {text: 1회쯤, from: 0.5, below: 2}
-      - {text: 전과 같음, from: 2}
-    run: true
-    show: causes
-    judged_by: outages
-    explanation: 카나리 서버 한 대만 피해를 봅니다. 몇 분 동안 요청의 10분의 1이 실패하고 배포를 되돌립니다.
-  - title: 늦게 나타나는 문제
-    topology: canary-slow-poison
-    text: 카나리는 같습니다. 그런데 잘못된 버전에 메모리 누수가 있어 두 시간 뒤에 서버가 고장 납니다.
-    question: 이제 한 해에 얼마나 중단될까요?
-    answers:
-      - {text: 전혀 없음, below: 1min}
-      - {text: 몇 분, from: 1min, below: 30min}
-      - {text: 30분 이상, from: 30min}
-    run: true
-    show: [causes, outage_duration]
-    judged_by: downtime
+      릴리스가 모든 서버에 배포되었습니다. 쇼핑몰이 **{outage}** 동안 중단되었고 요청
+      {failed_requests}건이 실패했습니다.
+  - title: 고치기
+    design:
+      when_broken: {outage: 0s}
+      choices:
+        - text: 서버 두 대 추가
+          set: {components.web-11: {type: server}, components.web-12: {type: server}}
+        - text: 한 대에 먼저 배포하고 지켜보기
+          set:
+            maintenance.release.steps: [{members: 1, pause: 15min}]
+            maintenance.release.bad.check: {interval: 1min, threshold: 1 %, failed_checks: 2}
+          right: true
+    explanation: 이 서버가 **카나리**입니다. 1분마다 오류를 셉니다.
+  - title: 다시 고장 내기
+    again: true
     explanation: |
-      **{downtime}**입니다. 카나리는 15분 동안 아무 문제도 감지하지 못했고, 두 시간 뒤에 열 대가 함께 고장 납니다. 배포한
-      뒤에도 누군가 지켜보아야 합니다.
+      카나리만 릴리스를 받았고 요청 **{failed_requests}**건이 실패했습니다. 몇 시간 뒤에야
+      나타나는 문제는 여전히 카나리를 통과합니다.

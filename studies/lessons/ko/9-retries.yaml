@@ -2,35 +2,35 @@ nines-lesson: 1
 title: 9. 복구되지 않은 이유
 about: 과부하는 재시도 때문에 스스로 커집니다.
 steps:
-  - title: 5분 동안의 할인 행사
+  - title: 예측하고 세일 시작하기
     topology: retry-storm
     text: |
-      서버 네 대의 사용률이 45%입니다. 한 달에 한 번쯤 할인 행사가 있고, 5분 동안 서버가 감당할 수 없을 만큼 사람이 옵니다. 2초
-      안에 응답을 받지 못한 사람은 다시 요청합니다.
-    question: 이 쇼핑몰은 한 해에 얼마나 중단될까요?
+      5분 동안의 세일로 서버가 처리할 수 있는 것보다 많은 요청이 옵니다. 클라이언트는 2초 안에 응답이
+      없으면 재시도합니다.
+    question: 서비스는 언제 복구됩니까?
     answers:
-      - {text: 5분짜리 행사가 12번이므로 1시간, from: 30min, below: 2h}
-      - {text: 몇 초, below: 1min}
-      - {text: 반나절, from: 2h}
-    run: true
-    show: outage_duration
-    judged_by: downtime
+      - {text: 세일이 끝날 때, below: 6min}
+      - {text: 몇 분 뒤, from: 6min, below: 20min}
+      - {text: 한참 뒤, from: 20min}
+    fail: flash-sale
+    judged_by: outage
     explanation: |
-      한 해에 **{downtime}**입니다. *장애 지속 시간*을 보면 5분짜리 행사 한 번에
-      한 시간쯤 중단됩니다. 행사가 끝난 뒤에도 요청 수천 건이 기다립니다. 모두 너무 늦게
-      응답을 받고, 그때는 이미 다시 보낸 뒤입니다.
-  - title: 짧은 대기열
-    topology: retry-budget
-    text: |
-      서버도 행사도 같습니다. 이제 서버는 1초 넘게 기다릴 요청을 바로 거부하고, 클라이언트는 요청 10건 중 1건만 다시
-      보냅니다.
-    question: 한 해에 장애가 몇 회 남을까요?
-    answers:
-      - {text: 전과 같음, from: 6}
-      - {text: 몇 회, from: 0.5, below: 6}
-      - {text: 한 번도 없음, below: 0.5}
-    run: true
-    show: causes
-    judged_by: outages
+      **{outage}** 뒤입니다. 서버는 클라이언트가 이미 포기하고 재시도한 요청을 계속 처리하고
+      있었습니다.
+  - title: 고치기
+    design:
+      when_broken: {outage: 5min}
+      choices:
+        - text: 클라이언트가 10초 기다리기
+          set: {api.overload.gives_up_after: 10s}
+        - text: 짧은 대기열과 재시도 예산
+          set: {api.overload.longest_wait: 1s, api.overload.budget: 10 %}
+          right: true
+    hints:
+      - 너무 늦게 응답할 요청은 바로 거부하는 편이 낫습니다.
+    explanation: 이제 서버는 1초 넘게 기다릴 요청을 거부하고, 재시도는 최대 10%로 제한됩니다.
+  - title: 다시 고장 내기
+    again: true
     explanation: |
-      그 5분 동안 오는 요청을 모두 처리하지는 못합니다. 그래도 처리하는 요청에는 제때 응답하므로 과부하는 행사와 함께 끝납니다.
+      요청 {failed_requests}건이 거부되었지만 나머지는 제때 처리되었습니다. 과부하는 세일과 함께
+      끝났습니다.

@@ -40,9 +40,10 @@ Row row_of_step(const LessonStep& step, std::size_t index, const GradedSubmissio
 
 }  // namespace
 
-std::string grades_csv(const Lesson& lesson, const std::vector<GradedSubmission>& submissions) {
+std::string grades_csv(const std::vector<GradedSubmission>& submissions) {
   std::vector<Row> rows;
   for (const GradedSubmission& submission : submissions) {
+    const Lesson& lesson = *submission.lesson;
     for (std::size_t i = 0; i < submission.grades.size(); ++i) {
       const std::optional<Grade>& grade = submission.grades[i];
       if (!grade || !counts_towards_score(lesson.steps[i], grade)) continue;

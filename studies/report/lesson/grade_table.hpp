@@ -6,6 +6,6 @@
 namespace nines::report {
 
 /// Returns CSV with a line for each graded step of each submission; "" if there is none.
-std::string grades_csv(const Lesson& lesson, const std::vector<GradedSubmission>& submissions);
+std::string grades_csv(const std::vector<GradedSubmission>& submissions);
 
 }  // namespace nines::report

@@ -34,7 +34,8 @@ std::string price_list_markdown(const Topology& topology) {
 
 }  // namespace
 
-std::string format_exercise(const ExerciseDraft& draft, const LoadResult& design) {
+std::string format_exercise(const ExerciseDraft& draft, const LoadResult& design,
+                            const Localiser& i18n) {
   const std::string yaml = design.data_files.contents.empty()
                                ? design.source.text()
                                : expanded_text_of_variant(design, design);
@@ -50,11 +51,17 @@ std::string format_exercise(const ExerciseDraft& draft, const LoadResult& design
   // Homework is matched to its lesson by this name, so two exercises must differ in it.
   const std::string file =
       fmt::format("design-{:06x}.yaml", stable_hash(draft.title + yaml) >> 40U);
-  return fmt::format(
-      "nines-lesson: 1\ntitle: {0}\nsteps:\n  - title: {0}\n    topology: {1}\n    text: {2}\n"
-      "    design: {{{3}}}\nfiles:\n  {1}: {4}",
-      double_quoted(draft.title), file, double_quoted(text), join(goals, ", "),
-      format_yaml_block(yaml, 2));
+  std::string steps =
+      fmt::format("  - title: {}\n    topology: {}\n    text: {}\n    design: {{{}}}\n",
+                  double_quoted(draft.title), file, double_quoted(text), join(goals, ", "));
+  if (!draft.failure.empty()) {
+    steps =
+        fmt::format("  - {{title: {}, topology: {}, fail: {}}}\n{}  - {{title: {}, again: true}}\n",
+                    double_quoted(i18n("Break")), file, double_quoted(draft.failure), steps,
+                    double_quoted(i18n("Break again")));
+  }
+  return fmt::format("nines-lesson: 1\ntitle: {}\nsteps:\n{}files:\n  {}: {}",
+                     double_quoted(draft.title), steps, file, format_yaml_block(yaml, 2));
 }
 
 }  // namespace nines::report

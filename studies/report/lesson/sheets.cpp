@@ -42,7 +42,9 @@ class LessonSheetBuilder {
     const LessonStep& step = lesson_.steps[step_index];
     add_paragraph(fmt::format("## {}\\. {}", step_index + 1, escape_all_punctuation(step.title)));
     add_paragraph(step.text);
-    if (step.design && (step_index == 0 || step.design != lesson_.steps[step_index - 1].design))
+    // The design of a repeated failure is the solution.
+    if (step.design && !step.design_before_fix &&
+        (step_index == 0 || step.design != lesson_.steps[step_index - 1].design))
       add_diagram(step.design->yaml);
     if (step.action == StepAction::compare) {
       add_paragraph(i18n("Compared with:"));
@@ -52,6 +54,8 @@ class LessonSheetBuilder {
     std::string answers;
     for (const LessonStep::Answer& answer : step.answers)
       answers += "□ " + escape_all_punctuation(answer.text) + "  \n";
+    for (const OfferedFix& fix : step.fixes)
+      answers += "□ " + escape_all_punctuation(fix.text) + "  \n";
     add_paragraph(answers);
     add_goals(step, nullptr);
   }

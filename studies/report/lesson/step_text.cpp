@@ -8,6 +8,7 @@
 #include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "studies/teaching/lesson/schema.hpp"
+#include "studies/teaching/playback/situation.hpp"
 
 namespace nines::report {
 namespace {
@@ -69,12 +70,14 @@ std::string LessonStepFormatter::metric_text(const std::string& metric,
                      : i18n_("{} fewer", format_number(std::abs(value)));
   }
   if (std::isinf(value)) {
-    return metric == "outage" ? i18n_("until repaired") : i18n_("infinite");
+    return metric == "outage"            ? i18n_("as long as the repair takes")
+           : metric == "failed_requests" ? i18n_("ever more")
+                                         : i18n_("infinite");
   }
   if (metric == "price") return price_text(value);
   if (metric == "nines") return fmt::format("{:.2f}", value);
   if (metric == "nines_gained") return fmt::format("{:.1f}", value + 0.0);
-  if (metric == "lost_writes")
+  if (metric == "lost_writes" || metric == "failed_requests")
     return format_integer(static_cast<std::uint64_t>(std::llround(value)));
   return find_lesson_metric(metric)->unit == LessonMetric::Unit::duration ? i18n_.duration(value)
                                                                           : format_number(value);
@@ -112,8 +115,7 @@ std::string LessonStepFormatter::result_text(const LessonStepResult& result) con
     case StepAction::find_exercise:
       return value_of("names");
     case StepAction::inject_failures:
-      return i18n_("after the failure of {}: {}",
-                   component_list(i18n_, step_.components_to_fail_or_find),
+      return i18n_("after {}: {}", failure_text(),
                    result.metrics.at("outage") == 0 ? i18n_("no outage")
                    : std::isinf(result.metrics.at("outage"))
                        ? i18n_("down until repaired")
@@ -122,6 +124,8 @@ std::string LessonStepFormatter::result_text(const LessonStepResult& result) con
                   ? i18n_("; members serving requests: {}", value_of("serving"))
               : result.metrics.at("lost_writes") > 0
                   ? i18n_("; lost writes: {}", value_of("lost_writes"))
+              : result.metrics.at("outage") == 0 && result.metrics.at("failed_requests") >= 0.5
+                  ? i18n_("; failed requests: {}", value_of("failed_requests"))
                   : "");
     case StepAction::compare:
       return i18n_("the second design has {} times the downtime and {} times as many outages",
@@ -164,6 +168,7 @@ std::string LessonStepFormatter::answer_text(const StudentStepAttempt& attempt,
   if (step_.action == StepAction::find_exercise)
     return component_list(i18n_, attempt.selected_names);
   if (step_.action == StepAction::calculation_exercise) return attempt.entered_answer_text;
+  if (grade.chosen_fix) return step_.fixes[*grade.chosen_fix].text;
   if (!grade.result.metrics.contains("parts")) return i18n_("a design");
   const auto parts = static_cast<std::uint64_t>(grade.result.metrics.at("parts"));
   return i18n_("a design with {}", format_count(parts, "component"), parts);
@@ -207,6 +212,23 @@ std::string LessonStepFormatter::rule_violation_text(
   return i18n_("'{}' must be the same as in the starting design", name);
 }
 
+std::string LessonStepFormatter::failure_text() const {
+  std::vector<std::string> events;
+  for (const Cause& cause : step_.failure.causes)
+    events.push_back(i18n_(describe_injection({0.0, cause})));
+  return component_list(i18n_, events);
+}
+
+std::string LessonStepFormatter::failure_limit_text(const std::string& metric, double limit) const {
+  const std::string most = metric_text(metric, {{{metric, limit}}});
+  if (metric == "serving") return i18n_("At most {} active after the failure", most);
+  if (metric == "outage")
+    return limit == 0 ? i18n_("No outage in the failure") : i18n_("Down for at most {}", most);
+  if (metric == "lost_writes")
+    return limit == 0 ? i18n_("No write lost") : i18n_("At most {} writes lost", most);
+  return i18n_("At most {} failed requests", most);
+}
+
 std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_lines(
     const Grade* grade) const {
   std::vector<GoalLine> lines;
@@ -215,7 +237,12 @@ std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_line
     if (grade == nullptr || !grade->is_met_by_goal.contains(metric)) return lines.push_back({text});
     const LessonStepResult& result = grade->result;
     const bool is_met = grade->is_met_by_goal.at(metric);
-    if (current_metric != nullptr) text += i18n_("; now {}", metric_text(current_metric, result));
+    if (current_metric != nullptr) {
+      const bool is_endless =
+          std::string_view(metric) == "outage" && std::isinf(result.metrics.at(metric));
+      text += i18n_("; now {}", is_endless ? i18n_("down until repaired")
+                                           : metric_text(current_metric, result));
+    }
     if (result.simulated_availability && std::string_view(metric) == "availability") {
       const double target = goals.min_availability.value_or(0.0);
       text += result.simulated_availability->low < target &&
@@ -243,6 +270,11 @@ std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_line
     add("parts", i18n_("At most {}", format_count(max_count, "component"), max_count), "parts");
   }
   if (goals.budget) add("price", i18n_("Cost at most {}", price_text(*goals.budget)), "price");
+  for (const auto& [metric, limit] : goals.failure_limits) {
+    const bool is_zero = grade != nullptr && grade->result.metrics.contains(metric) &&
+                         grade->result.metrics.at(metric) == 0;
+    add(metric.c_str(), failure_limit_text(metric, limit), is_zero ? nullptr : metric.c_str());
+  }
   if (grade != nullptr && grade->rule_violation)
     lines.push_back({rule_violation_text(*grade->rule_violation), false});
   if (grade != nullptr && !grade->load_error.empty()) {

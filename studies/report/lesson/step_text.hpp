@@ -36,6 +36,8 @@ class LessonStepFormatter {
  private:
   std::string metric_text(const std::string& metric, const LessonStepResult& result) const;
   std::string price_text(double amount) const;
+  std::string failure_text() const;
+  std::string failure_limit_text(const std::string& metric, double limit) const;
   std::string task_text() const;
   std::string rule_violation_text(const DesignExerciseViolation& violation) const;
   std::vector<GoalLine> design_goal_lines(const Grade* grade) const;

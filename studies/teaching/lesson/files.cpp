@@ -13,6 +13,8 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/document/write.hpp"
+#include "topologies/editing/document_paths.hpp"
+#include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -146,6 +148,36 @@ bool LessonAssetLoader::check_design(const LessonTopologyPtr& design, SourceSpan
     design_errors_ += unreported.mapped();
   }
   return false;
+}
+
+LessonTopologyPtr LessonAssetLoader::change_design(const LessonTopology& design,
+                                                   const YamlValue& values) {
+  if (values.entries.empty()) {
+    diagnostics_.add_error(
+        values.span, Message("'set' is {}; expected a map of paths to values", values.describe()),
+        write_hint("{web.min_healthy: 2}"));
+    return nullptr;
+  }
+  const LoadResult original = load_topology(design.file_name, design.yaml, {});
+  YamlValue root = original.root;
+  for (const auto& [path, value] : values.entries) {
+    const KeyPathMatches found = find_document_paths(root, path.text, UndeclaredNamePolicy::allow);
+    if (found.paths.empty()) {
+      diagnostics_.add_error(path.span, found.error.message, found.error.hint);
+      return nullptr;
+    }
+    apply_changes(make_document_changes(found.paths, value, root), root);
+  }
+  LoadResult changed = load_topology(original.source, std::move(root), {});
+  if (changed.topology)
+    changed = load_topology(design.file_name, text_of_variant(original, changed), {});
+  if (!changed.topology) {
+    diagnostics_.add_error(values.span, Message("the changed topology has an error: {}",
+                                                changed.errors.front().message));
+    return nullptr;
+  }
+  return std::make_shared<const LessonTopology>(
+      LessonTopology{design.file_name, changed.source.text(), changed.topology});
 }
 
 std::optional<std::string> LessonAssetLoader::load_image(const std::string& name, SourceSpan span) {

@@ -18,6 +18,8 @@ class LessonAssetLoader {
   LessonTopologyPtr load_design(const LocatedName& name);
   /// Returns true if `design` can be simulated. Otherwise reports its errors, once per design.
   bool check_design(const LessonTopologyPtr& design, SourceSpan reference_span);
+  /// Returns the valid `design` with the `values` by path. Reports errors, and then returns null.
+  LessonTopologyPtr change_design(const LessonTopology& design, const YamlValue& values);
   /// Loads the local images that `markdown` refers to. Errors are reported at `span`.
   void load_images(const std::string& markdown, SourceSpan span);
 

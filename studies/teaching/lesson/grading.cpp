@@ -4,52 +4,19 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
-#include "topologies/language/quantity.hpp"
+#include "studies/teaching/lesson/schema.hpp"
+#include "studies/teaching/lesson/typed_answer.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
 namespace {
 
-/// Parses a duration ("2 h 37 min", "2,6 hours", "2시간 37분") or a fraction ("99.9 %", "0.999").
-std::optional<double> parse_entered_value(std::string text, Dimension dimension) {
-  static const std::map<std::string, std::string> kUnits{
-      {"second", "s"}, {"sec", "s"}, {"minute", "min"}, {"hour", "h"}, {"hr", "h"}, {"day", "d"},
-      {"year", "y"},   {"초", "s"},  {"분", "min"},     {"시간", "h"}, {"일", "d"}, {"년", "y"}};
-  std::erase(text, ' ');
-  // A comma separates thousands in "1,250 h", but is a decimal mark in "99,875 %" and "2,6 h".
-  for (std::size_t at = 0; (at = text.find(',', at)) != std::string::npos;) {
-    const std::size_t digits_end =
-        std::min(text.find_first_not_of("0123456789", at + 1), text.size());
-    const bool is_thousands_separator =
-        dimension == Dimension::duration && digits_end == at + 4 && !text.starts_with("0,");
-    text.replace(at, 1, is_thousands_separator ? "" : ".");
-  }
-  double sum = 0.0;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t length = number_prefix_length(std::string_view(text).substr(at));
-    const std::size_t end = std::min(text.find_first_of("0123456789", at + length), text.size());
-    const std::optional<double> number = parse_number(text.substr(at, length)).value;
-    std::string unit = text.substr(at + length, end - at - length);
-    if (!number) return std::nullopt;
-    if (dimension == Dimension::fraction) {
-      if (end < text.size() || (!unit.empty() && unit != "%")) return std::nullopt;
-      return unit.empty() && *number <= 1.0 ? *number : *number / 100.0;
-    }
-    if (unit.size() > 2 && unit.ends_with('s')) unit.pop_back();
-    const auto unit_size =
-        parse_quantity("1" + (kUnits.contains(unit) ? kUnits.at(unit) : unit), dimension);
-    if (!unit_size.value) return std::nullopt;
-    sum += *number * *unit_size.value;
-    at = end;
-  }
-  return text.empty() ? std::nullopt : std::optional(sum);
-}
-
 Grade grade_calculation(const LessonStep& step, const std::string& typed, LessonStepResult result) {
   const bool is_availability = step.grading_metric == "availability";
   Grade grade{.result = std::move(result),
-              .entered_value = parse_entered_value(
-                  typed, is_availability ? Dimension::fraction : Dimension::duration)};
+              .entered_value = is_availability                     ? parse_typed_availability(typed)
+                               : step.grading_metric == "downtime" ? parse_typed_yearly_time(typed)
+                                                                   : parse_typed_duration(typed)};
   const double value = grade.result.metrics.at(step.grading_metric);
   double tolerance = kCalculationTolerance;
   if (const auto& estimate = grade.result.simulated_availability)
@@ -68,7 +35,7 @@ LessonStepResult compute_find_exercise_solution(const LessonStep& step,
     result.weak_point_names =
         step.grading_metric == kFindLargestCause
             ? compute_least_available_service_result(topology, cancelled).weak_point_names
-            : step.components_to_fail_or_find;
+            : step.components_to_find;
   }
   return result;
 }
@@ -89,6 +56,25 @@ Grade grade_selection(const LessonStep& step, const std::vector<std::string>& se
   return grade;
 }
 
+/// Yearly figures can take seconds, and an exercise about one failure may have no use for them.
+bool needs_yearly_figures(const LessonStep& step) {
+  return step.goals.failure_limits.empty() || step.goals.min_availability ||
+         std::ranges::any_of(lesson_metrics(), [&](const LessonMetric& metric) {
+           return contains(metric.producing_actions, StepAction::calculation_exercise) &&
+                  step.explanation.contains(fmt::format("{{{}}}", metric.name));
+         });
+}
+
+void grade_failure_limits(const LessonStep& step, const Topology& design, Grade& grade) {
+  if (step.goals.failure_limits.empty()) return;
+  LessonStepResult broken = to_step_result(*play_script(design, step.failure));
+  for (const auto& [metric, limit] : step.goals.failure_limits) {
+    grade.is_met_by_goal[metric] =
+        !broken.no_failure_injected && broken.metrics.at(metric) <= limit + 1e-6;
+  }
+  grade.result.metrics.merge(broken.metrics);
+}
+
 Grade grade_design(const LessonStep& step, const std::string& text,
                    const std::atomic<bool>& cancelled) {
   Grade grade;
@@ -98,10 +84,17 @@ Grade grade_design(const LessonStep& step, const std::string& text,
     return grade;
   }
   const LazilyCompiledTopology& design = *loaded.topology;
-  grade.rule_violation =
-      find_rule_violation(design, *step.design->topology, step.goals.editable_keys);
+  for (std::size_t i = 0; i < step.fixes.size(); ++i) {
+    if (step.fixes[i].design->topology->input_hash == design.input_hash) grade.chosen_fix = i;
+  }
+  if (!grade.chosen_fix) {
+    grade.rule_violation =
+        find_rule_violation(design, *step.design->topology, step.goals.editable_keys);
+  }
   if (grade.rule_violation) return grade;
-  grade.result = compute_least_available_service_result(design, cancelled);
+  if (needs_yearly_figures(step))
+    grade.result = compute_least_available_service_result(design, cancelled);
+  grade_failure_limits(step, design, grade);
   grade.result.weak_point_names = compute_spof_result(design, cancelled).weak_point_names;
   std::map<std::string, double>& metrics = grade.result.metrics;
   metrics["points"] = static_cast<double>(grade.result.weak_point_names.size());

@@ -14,11 +14,11 @@ inline constexpr double kCalculationTolerance = 0.02;
 struct Grade {
   LessonStepResult result = {};
   bool is_correct = false;
-  // The next three members apply only to design exercises.
+  // The next four members apply only to design exercises.
   Message load_error = {};  ///< first error in the submitted YAML; empty if it is valid
   std::optional<DesignExerciseViolation> rule_violation = {};
-  std::map<std::string, bool> is_met_by_goal =
-      {};  ///< keys: "availability", "parts", "points", "price"
+  std::optional<std::size_t> chosen_fix = {};
+  std::map<std::string, bool> is_met_by_goal = {};  ///< by the name of the metric
   // The next two members apply only to exercises in which the student selects weak points.
   std::vector<std::string> wrong_selections = {};
   std::size_t missed_selection_count = 0;

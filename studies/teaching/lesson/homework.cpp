@@ -56,6 +56,13 @@ std::string hash_tasks(const Lesson& lesson) {
   return fmt::format("{:016x}", stable_hash(join(lesson.steps, ";", format_task)));
 }
 
+std::optional<std::string> top_level_text(const std::string& path, const char* key) {
+  Diagnostics ignored;
+  const YamlValue root = parse_yaml(read_source_file(path), ignored);
+  const YamlValue* const value = root.find(key);
+  return value == nullptr ? std::nullopt : std::optional(value->text);
+}
+
 StudentStepAttempt read_attempt(const Settings& s) {
   const auto count_at = [&](const char* key) {
     return static_cast<std::size_t>(s.number_or(key, 0));
@@ -98,10 +105,11 @@ std::string format_homework(const Lesson& lesson, const HomeworkSubmission& home
 bool is_homework_file(const std::string& path) { return has_top_level_key(path, "nines-homework"); }
 
 bool is_homework_of(const Lesson& lesson, const std::string& path) {
-  Diagnostics ignored;
-  const YamlValue root = parse_yaml(read_source_file(path), ignored);
-  const YamlValue* const title = root.find("lesson");
-  return title != nullptr && title->text == lesson.title;
+  return top_level_text(path, "lesson") == lesson.title;
+}
+
+bool has_tasks_of(const Lesson& lesson, const std::string& path) {
+  return top_level_text(path, "tasks") == hash_tasks(lesson);
 }
 
 HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path) {

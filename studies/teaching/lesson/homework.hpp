@@ -32,6 +32,8 @@ std::string format_homework(const Lesson& lesson, const HomeworkSubmission& home
 bool is_homework_file(const std::string& path);
 /// True if the homework at `path` names the title of `lesson`, which need not have its steps.
 bool is_homework_of(const Lesson& lesson, const std::string& path);
+/// True if it was written for the steps and answers of `lesson`, in any language.
+bool has_tasks_of(const Lesson& lesson, const std::string& path);
 /// Throws std::invalid_argument if the file is malformed or does not match the steps of `lesson`.
 HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path);
 

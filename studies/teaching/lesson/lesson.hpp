@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "models/compiled/cause.hpp"
 #include "topologies/loading/lazily_compiled.hpp"
 
 namespace nines {
@@ -21,7 +22,7 @@ enum class StepAction : std::uint8_t {
   none,
   simulate,
   show_spofs,            ///< highlight the single points of failure (SPOFs)
-  inject_failures,       ///< play back a run in which the listed components fail
+  inject_failures,       ///< the student breaks the design, and watches the effects
   compare,               ///< simulate two designs side by side
   design_exercise,       ///< the student edits the topology until it meets `goals`
   find_exercise,         ///< the student selects the weak points of the topology
@@ -51,6 +52,21 @@ struct DesignGoals {
   std::optional<double> max_spofs;
   std::optional<double> budget;  ///< limit on the sum of all purchase prices
   std::vector<EditableKey> editable_keys;
+  std::map<std::string, double> failure_limits = {};  ///< by metric, in the step's `failure`
+};
+
+/// One of the changes among which the student chooses in a design exercise.
+struct OfferedFix {
+  std::string text;
+  LessonTopologyPtr design;
+};
+
+/// The failures, surges and deployments that a step injects, one after another.
+struct FailureScript {
+  std::vector<Cause> causes = {};  ///< as for `Playback::inject`
+  double start_s = 60.0;
+  double interval_s = 0.0;
+  bool operator==(const FailureScript&) const = default;
 };
 
 inline constexpr const char* kFindSpofs = "single_points";
@@ -76,9 +92,12 @@ struct LessonStep {
   LessonTopologyPtr design;  ///< the topology on the canvas; null if no step has named one yet
   LessonTopologyPtr
       comparison_or_solution_design;  ///< null unless the step compares or has a solution
-  /// Components to fail, in order, or for the student to find.
-  std::vector<std::string> components_to_fail_or_find;
-  double injected_failure_interval_s = 0.0;  ///< time between consecutive failures
+  std::vector<std::string> components_to_find;
+  /// In a design exercise, and in a step that breaks its result again: the latest one before it.
+  FailureScript failure;
+  LessonTopologyPtr
+      design_before_fix;  ///< set if the step repeats `failure`: where it first struck
+  std::vector<OfferedFix> fixes;
   /// Blocks of the results that a simulating step shows, from `result_block_names`; empty: all.
   std::vector<std::string> shown_result_blocks;
   DesignGoals goals;
@@ -111,6 +130,10 @@ std::vector<std::string> input_paths_of(const Lesson& lesson);
 
 /// Returns the paths of the lessons shipped with nines, by number. `language` is "en" or "ko".
 std::vector<std::string> bundled_lesson_paths(const std::string& language);
+
+/// Returns the editions of a bundled lesson that earlier releases shipped, for which students may
+/// have homework. Any other lesson has none.
+std::vector<std::string> earlier_edition_paths(const std::string& lesson_path);
 
 /// Returns the lesson's YAML with its topologies and images embedded under `files`. Throws
 /// std::invalid_argument if the result would be too large to read back.

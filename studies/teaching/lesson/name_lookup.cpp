@@ -4,6 +4,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/teaching/lesson/lesson.hpp"
+#include "studies/teaching/playback/incident_replay.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines {
@@ -55,6 +56,18 @@ std::vector<ComponentOrGroupRef> resolve_refs(const Topology& topology, const Lo
   return refs;
 }
 
+Cause failure_mode_of(const TopologyComponent& component, const LocatedName& mode,
+                      Diagnostics& diagnostics) {
+  NameList modes;
+  for (const FailureSpec& spec : component.failure_modes()) modes.push_back(spec.name.name);
+  if (!contains(modes, mode.name)) {
+    diagnostics.add_error(
+        mode.span, Message("'{}' has no failure mode '{}'", component.declared_name(), mode.name),
+        suggestion_for(mode.name, modes));
+  }
+  return {Cause::Kind::event, component.name, mode.name};
+}
+
 }  // namespace
 
 std::string resolve_single_component(const Topology& topology, const LocatedName& name,
@@ -71,20 +84,41 @@ std::string resolve_single_component(const Topology& topology, const LocatedName
   return {};
 }
 
-NameList resolve_failure_targets(const Topology& topology, const std::vector<LocatedName>& names,
-                                 Diagnostics& diagnostics) {
-  NameList targets;
+std::vector<Cause> resolve_failure_targets(const Topology& topology,
+                                           const std::vector<LocatedName>& names,
+                                           Diagnostics& diagnostics) {
+  const std::vector<Cause> disruptions = list_disruptions(topology);
+  const auto name_of = [](const Cause& c) { return c.detail.empty() ? c.subject : c.detail; };
+  NameList disruption_names;
+  for (const Cause& cause : disruptions) disruption_names.push_back(name_of(cause));
+  std::vector<Cause> targets;
   for (const LocatedName& name : names) {
-    const std::vector<ComponentOrGroupRef> refs = resolve_refs(topology, name, {}, diagnostics);
-    bool is_handled = refs.empty();
+    const bool is_element =
+        !match_components(topology, name.name).empty() ||
+        std::ranges::contains(topology.groups, name.name, &TopologyGroup::declared_name);
+    const auto disruption = std::ranges::find(disruptions, name.name, name_of);
+    if (!is_element && disruption != disruptions.end()) {
+      add_unique(targets, *disruption);
+      continue;
+    }
+    const std::size_t slash = is_element ? std::string::npos : name.name.rfind('/');
+    const std::vector<ComponentOrGroupRef> refs = resolve_refs(
+        topology, {name.name.substr(0, slash), name.span}, disruption_names, diagnostics);
     for (const ComponentOrGroupRef ref : refs) {
       for (const std::size_t c : topology.leaf_components(ref)) {
-        if (topology.components[c].has_network_role(NetworkRole::client)) continue;
-        add_unique(targets, topology.components[c].name);
-        is_handled = true;
+        const TopologyComponent& component = topology.components[c];
+        if (component.has_network_role(NetworkRole::client)) continue;
+        add_unique(targets,
+                   slash == std::string::npos
+                       ? Cause{Cause::Kind::component, component.name}
+                       : failure_mode_of(component, {name.name.substr(slash + 1), name.span},
+                                         diagnostics));
       }
     }
-    if (!is_handled) {
+    const auto is_client = [&](ComponentOrGroupRef ref) {
+      return !ref.is_group && topology.components[ref.index].has_network_role(NetworkRole::client);
+    };
+    if (!refs.empty() && std::ranges::all_of(refs, is_client)) {
       diagnostics.add_error(name.span,
                             Message("'{}' is a client, and clients cannot fail", name.name));
     }

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include <ranges>
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/simulation/run/compare.hpp"
@@ -79,11 +80,15 @@ std::vector<std::string> find_placeholders(const std::string& text) {
 
 class LessonStepReader {
  public:
-  LessonStepReader(const Settings& settings, LessonAssetLoader& files, Diagnostics& diagnostics)
-      : settings_(settings), files_(files), diagnostics_(diagnostics) {}
+  LessonStepReader(const Settings& settings, const std::vector<LessonStep>& earlier_steps,
+                   LessonAssetLoader& files, Diagnostics& diagnostics)
+      : settings_(settings),
+        earlier_steps_(earlier_steps),
+        files_(files),
+        diagnostics_(diagnostics) {}
 
   /// `has_topology` is true if an earlier step has named a topology, even an invalid one.
-  LessonStep read(const YamlValue& node, LessonTopologyPtr previous_design, bool has_topology) {
+  LessonStep read(const YamlValue& node, bool has_topology) {
     step_.title = text_or_empty(settings_, "title");
     step_.text = text_or_empty(settings_, "text");
     step_.question = text_or_empty(settings_, "question");
@@ -91,8 +96,10 @@ class LessonStepReader {
     step_.grading_metric = text_or_empty(settings_, "judged_by");
     step_.design = settings_.has("topology")
                        ? files_.load_design(located_text(settings_, "topology"))
-                       : std::move(previous_design);
+                   : earlier_steps_.empty() ? nullptr
+                                            : earlier_steps_.back().design;
     read_action();
+    if (settings_.boolean("again")) read_repetition();
     if (step_.action != StepAction::none && !has_topology &&
         !settings_.has_or_invalid("topology")) {
       diagnostics_.add_error(settings_.span, "neither this step nor an earlier one has a topology",
@@ -102,18 +109,13 @@ class LessonStepReader {
         settings_.has("topology") ? settings_.at("topology").value_span : settings_.span;
     if (step_.action != StepAction::none && files_.check_design(step_.design, reference_span))
       topology_ = step_.design->topology.get();
-    if (step_.action == StepAction::inject_failures) read_injected_failures();
+    read_injected_failures();
     if (step_.action == StepAction::compare) read_comparison();
     if (step_.action == StepAction::design_exercise)
       read_goals(settings_.map("design"), *node.find("design"));
     if (step_.action == StepAction::find_exercise) read_find_exercise_targets();
     if (step_.action == StepAction::calculation_exercise)
       step_.grading_metric = settings_.text("calculate");
-    if (step_.components_to_fail_or_find.size() < 2 &&
-        (step_.action != StepAction::inject_failures || topology_ != nullptr)) {
-      diagnostics_.add_ineffective_key_error(
-          settings_, "apart", "'fail' names fewer than two components", "leave it out");
-    }
     read_shown_result_blocks();
     read_answers();
     if (settings_.has("hints")) read_hints(*node.find("hints"));
@@ -160,11 +162,48 @@ class LessonStepReader {
   }
 
   void read_injected_failures() {
-    step_.injected_failure_interval_s = settings_.number_or("apart", 0.0);
-    if (topology_ != nullptr) {
-      step_.components_to_fail_or_find =
-          resolve_failure_targets(*topology_, settings_.names("fail"), diagnostics_);
+    if (!settings_.has_or_invalid("fail")) {
+      diagnostics_.add_ineffective_key_error(settings_, "at", "the step does not have 'fail'",
+                                             "leave it out");
+    } else if (topology_ == nullptr) {
+      return;
+    } else {
+      step_.failure = {resolve_failure_targets(*topology_, settings_.names("fail"), diagnostics_),
+                       settings_.number_or("at", step_.failure.start_s),
+                       settings_.number_or("apart", 0.0)};
     }
+    if (step_.failure.causes.size() < 2 || step_.design_before_fix) {
+      diagnostics_.add_ineffective_key_error(
+          settings_, "apart", "'fail' names fewer than two components", "leave it out");
+    }
+  }
+
+  /// Returns the latest earlier step with `fail`. Reports an error at `span` if there is none.
+  const LessonStep* latest_failure(SourceSpan span) {
+    const auto found = std::ranges::find_last_if(earlier_steps_, [](const LessonStep& step) {
+      return step.action == StepAction::inject_failures && !step.design_before_fix;
+    });
+    if (found.empty()) diagnostics_.add_error(span, "no earlier step has 'fail'");
+    return found.empty() ? nullptr : &found.front();
+  }
+
+  /// Outside the GUI, the solution stands in for the student's design.
+  void read_repetition() {
+    const SourceSpan span = settings_.at("again").key_span;
+    if (step_.action != StepAction::none || settings_.has("topology") ||
+        settings_.has("question")) {
+      return diagnostics_.add_error(
+          span, "a step with 'again' has no other action, topology or question", "write two steps");
+    }
+    if (earlier_steps_.empty() || earlier_steps_.back().action != StepAction::design_exercise)
+      return diagnostics_.add_error(span, "a step with 'again' must follow one with 'design'");
+    const LessonStep* const broken = latest_failure(span);
+    if (broken == nullptr) return;
+    step_.action = StepAction::inject_failures;
+    step_.failure = broken->failure;
+    step_.design_before_fix = broken->design;
+    if (const LessonTopologyPtr& solution = earlier_steps_.back().comparison_or_solution_design)
+      step_.design = solution;
   }
 
   void read_comparison() {
@@ -187,8 +226,7 @@ class LessonStepReader {
     if (names.size() == 1 && (names[0].name == kFindSpofs || names[0].name == kFindLargestCause)) {
       step_.grading_metric = names[0].name;
     } else if (topology_ != nullptr) {
-      step_.components_to_fail_or_find =
-          resolve_find_exercise_targets(*topology_, names, diagnostics_);
+      step_.components_to_find = resolve_find_exercise_targets(*topology_, names, diagnostics_);
     }
   }
 
@@ -223,16 +261,46 @@ class LessonStepReader {
     }
   }
 
+  void read_failure_limits(const Settings& goals) {
+    if (const LessonStep* const broken = latest_failure(goals.at("when_broken").key_span))
+      step_.failure = broken->failure;
+    const Settings& limits = goals.map("when_broken");
+    for (const LessonMetric& metric : lesson_metrics()) {
+      if (metric.producing_actions.front() == StepAction::inject_failures &&
+          limits.has(metric.name))
+        step_.goals.failure_limits[metric.name] = limits.number(metric.name);
+    }
+  }
+
+  void read_fixes(const Settings& goals, const YamlValue& list) {
+    for (const auto& [entry, node] : std::views::zip(goals.table("choices"), list.items)) {
+      if (!entry.settings.has("set")) continue;
+      const OfferedFix& fix =
+          step_.fixes.emplace_back(text_or_empty(entry.settings, "text"),
+                                   files_.change_design(*step_.design, *node.find("set")));
+      if (!entry.settings.boolean("right")) continue;
+      if (std::exchange(step_.comparison_or_solution_design, fix.design)) {
+        diagnostics_.add_error(entry.settings.at("right").key_span,
+                               "only one choice can be the solution",
+                               "leave it out; any choice that meets the goals earns the point");
+      }
+    }
+  }
+
   void read_goals(const Settings& s, const YamlValue& node) {
     const auto goal = [&](const char* key) {
       return s.has(key) ? std::optional(s.number(key)) : std::nullopt;
     };
     step_.goals = {
         goal("availability"), goal("most_parts"), goal("most_points"), goal("budget"), {}};
-    if (!s.has_or_invalid("availability") && !s.has_or_invalid("most_points")) {
-      diagnostics_.add_error(settings_.at("design").key_span,
-                             "the exercise needs an 'availability' or 'most_points' goal",
-                             "write availability: 99.9 % or most_points: 0");
+    if (s.has("when_broken")) read_failure_limits(s);
+    if (s.has("choices") && topology_ != nullptr) read_fixes(s, *node.find("choices"));
+    if (!s.has_or_invalid("availability") && !s.has_or_invalid("most_points") &&
+        step_.goals.failure_limits.empty()) {
+      diagnostics_.add_error(
+          settings_.at("design").key_span,
+          "the exercise needs an 'availability', 'most_points' or 'when_broken' goal",
+          "write availability: 99.9 % or most_points: 0");
     }
     if (s.has("budget") && topology_ != nullptr) {
       const std::string& currency = topology_->costs.currency;
@@ -259,7 +327,8 @@ class LessonStepReader {
       if (settings_.has_or_invalid("judged_by")) return;
       diagnostics_.add_error(answer.at(key).key_span,
                              Message("'{}' has no effect without 'judged_by'", key),
-                             "write judged_by: downtime, or right: true");
+                             write_hint("judged_by: {}, or right: true",
+                                        settings_.has("fail") ? "outage" : "downtime"));
       return;
     }
     const std::string& text = answer.text(key);
@@ -365,6 +434,7 @@ class LessonStepReader {
   }
 
   const Settings& settings_;
+  const std::vector<LessonStep>& earlier_steps_;
   LessonAssetLoader& files_;
   Diagnostics& diagnostics_;
   LessonStep step_;
@@ -400,9 +470,8 @@ Lesson read_lesson(const std::string& path) {
   bool has_topology = false;
   for (const TableEntry& entry : settings.table("steps")) {
     const YamlValue& node = root.find("steps")->items[lesson.steps.size()];
-    lesson.steps.push_back(
-        LessonStepReader(entry.settings, files, diagnostics)
-            .read(node, lesson.steps.empty() ? nullptr : lesson.steps.back().design, has_topology));
+    lesson.steps.push_back(LessonStepReader(entry.settings, lesson.steps, files, diagnostics)
+                               .read(node, has_topology));
     has_topology = has_topology || entry.settings.has_or_invalid("topology");
   }
   if (lesson.steps.empty() && diagnostics.empty())
@@ -429,6 +498,22 @@ std::vector<std::string> input_paths_of(const Lesson& lesson) {
 }
 
 bool is_lesson_file(const std::string& path) { return has_top_level_key(path, "nines-lesson"); }
+
+std::vector<std::string> earlier_edition_paths(const std::string& lesson_path) {
+  namespace fs = std::filesystem;
+  const fs::path folder = find_data_folder("NINES_LESSONS", "studies/lessons");
+  const fs::path language = fs::path(lesson_path).parent_path();
+  std::vector<std::string> paths;
+  std::error_code ignored;
+  if (!fs::equivalent(folder, fs::absolute(language / ".."), ignored)) return paths;
+  for (const fs::path& edition : fs::directory_iterator(folder)) {  // such as "en-0.4"
+    const fs::path path = edition / fs::path(lesson_path).filename();
+    if (edition.filename().string().starts_with(language.filename().string() + "-") &&
+        fs::exists(path))
+      paths.push_back(path.string());
+  }
+  return paths;
+}
 
 std::vector<std::string> bundled_lesson_paths(const std::string& language) {
   const std::filesystem::path folder =

@@ -27,6 +27,25 @@ std::shared_ptr<const MapSchema> answer_schema() {
                  "or 1min.")}});
 }
 
+std::shared_ptr<const MapSchema> fix_schema() {
+  return std::make_shared<MapSchema>(
+      MapSchema{"choice",
+                "One change that students can choose.",
+                {parameter("text", ValueType::text, "Label of the button.").required(),
+                 parameter("set", ValueType::any, "New values by path, as for `--set`.").required(),
+                 boolean("right", "Marks the change as the solution.")}});
+}
+
+Parameter failure_limits_parameter() {
+  return map_of(
+      "when_broken",
+      {quantity("outage", Dimension::duration, "Maximum time for which the service is down."),
+       parameter("failed_requests", ValueType::count, "Maximum number of failed requests."),
+       parameter("lost_writes", ValueType::count, "Maximum number of lost writes."),
+       parameter("serving", ValueType::count, "Maximum number of members that serve at the end.")},
+      "Limits that the design must keep in the failure of the latest step with `fail`.");
+}
+
 Parameter design_goals_parameter() {
   Parameter availability =
       quantity("availability", Dimension::fraction, "Minimum availability of each service.");
@@ -40,6 +59,8 @@ Parameter design_goals_parameter() {
        parameter(
            "may_change", ValueType::any,
            "Keys whose values students may change: a list, or a map of keys to allowed ranges."),
+       failure_limits_parameter(),
+       list_of("choices", fix_schema(), "Changes to choose from, in place of editing the drawing."),
        parameter("solution", ValueType::text, "Topology that meets all goals.")},
       "Exercise: students edit the topology until it meets these goals.");
 }
@@ -52,7 +73,9 @@ std::shared_ptr<const MapSchema> step_schema() {
   }
   Parameter apart =
       quantity("apart", Dimension::duration, "Time between consecutive failures listed in `fail`.");
-  apart.max = 3600.0;
+  Parameter at = quantity("at", Dimension::duration,
+                          "Time of the first failure, from Monday 00:00. Default: 1min.");
+  apart.max = at.max = kYear_s;
   return std::make_shared<MapSchema>(MapSchema{
       "step",
       "One step of a lesson.",
@@ -73,8 +96,11 @@ std::shared_ptr<const MapSchema> step_schema() {
                  join(result_block_names(), ", ") + "."),
        boolean("points", "Highlights the single points of failure."),
        names("fail", {NameKind::component, NameKind::link, NameKind::domain, NameKind::group},
-             "Components to fail during playback."),
-       apart,
+             "What students break: components, a failure mode such as db-1/disk, or the name of a "
+             "surge or a maintenance. A release that can be bad is bad."),
+       at, apart,
+       boolean("again",
+               "Repeats the latest `fail` on the student's design, beside the first time."),
        parameter("compare_with", ValueType::text,
                  "Second topology. Both are simulated with the same random numbers."),
        design_goals_parameter(),
@@ -131,6 +157,7 @@ std::span<const LessonMetric> lesson_metrics() {
       {"outage", duration, {inject_failures}},
       {"serving", number, {inject_failures}},
       {"lost_writes", number, {inject_failures}},
+      {"failed_requests", number, {inject_failures}},
       {"downtime_ratio", number, {compare}},
       {"outages_ratio", number, {compare}},
       {"nines_gained", number, {compare}},

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <ranges>
+#include <set>
 #include "engine/base/lists.hpp"
 #include "engine/solve/combine.hpp"
 #include "studies/simulation/estimate/period.hpp"
@@ -87,31 +89,10 @@ Campaign lesson_campaign(const Topology& topology, const std::atomic<bool>& canc
   return campaign;
 }
 
-LessonStepResult make_playback_result(const Playback& playback) {
-  double outage_s = 0.0;
-  double down_since_s = kForever_s;  // kForever_s while the service is up
-  for (const Playback::StatusChange& change : playback.status_changes()) {
-    if (!change.is_service || change.component_or_service != 0 || change.t_s < kFirstFailureTime_s)
-      continue;
-    if (change.new_status == ComponentStatus::up)
-      outage_s += std::max(0.0, change.t_s - down_since_s);
-    down_since_s = change.new_status == ComponentStatus::up ? kForever_s : change.t_s;
-  }
-  std::ptrdiff_t serving = 0;
-  double lost_writes = 0.0;
-  for (const Playback::GroupView& group : playback.view().groups) {
-    serving =
-        std::max(serving, std::ranges::count_if(group.members, &Playback::MemberView::is_serving));
-    lost_writes += group.lost_writes;
-  }
-  return {{{"outage", std::isfinite(down_since_s) ? kForever_s : outage_s},
-           {"serving", static_cast<double>(serving)},
-           {"lost_writes", lost_writes}}};
-}
-
 }  // namespace
 
 LessonStepResult to_step_result(const Estimates& estimates) {
+  if (estimates.services.empty()) return {};  // cancelled before the first run
   LessonStepResult result = make_service_result(estimates.services.front());
   result.simulated_downtime_s = estimates.services.front().downtime_per_year_s;
   result.metrics["lost_a_year"] =
@@ -151,32 +132,49 @@ LessonStepResult to_step_result(const Comparison& comparison) {
   return result;
 }
 
-bool inject_step_failures(const LessonStep& step, Playback& playback) {
-  const std::vector<TopologyComponent>& components = playback.topology().components;
-  playback.seek(kFirstFailureTime_s);
-  const std::vector<ComponentStatus> initial_status = playback.view().components;
-  bool has_injected = false;
-  for (std::size_t i = 0; i < step.components_to_fail_or_find.size(); ++i) {
-    const auto c =
-        static_cast<std::size_t>(std::ranges::find(components, step.components_to_fail_or_find[i],
-                                                   &TopologyComponent::name) -
-                                 components.begin());
-    playback.seek(kFirstFailureTime_s + static_cast<double>(i) * step.injected_failure_interval_s);
-    if (c < components.size() && initial_status[c] != ComponentStatus::not_provisioned &&
-        playback.fail_component(c))
-      has_injected = true;
-  }
-  playback.seek(kFirstFailureTime_s);
-  return has_injected;
+std::unique_ptr<Playback> begin_lesson_run(const Topology& topology, const FailureScript& failure) {
+  auto playback =
+      std::make_unique<Playback>(topology, 1, 0, Playback::kUsualHorizon_s, RandomFailures::off);
+  playback->seek(failure.start_s);
+  return playback;
 }
 
-LessonStepResult simulate_injected_failures(const LessonStep& step, std::uint32_t run) {
-  Playback playback(*step.design->topology, 1, run, kYear_s);
-  if (!inject_step_failures(step, playback)) return {.no_failure_injected = true};
-  while (const auto next_s =
-             playback.next_notable_event_s(playback.now_s() + Playback::kQuietPeriodAfterFailure_s))
-    playback.seek(*next_s);
-  return make_playback_result(playback);
+bool inject_script(const FailureScript& failure, Playback& playback) {
+  const std::vector<TopologyComponent>& components = playback.topology().components;
+  std::set<std::string> absent;
+  for (const auto& [component, status] : std::views::zip(components, playback.view().components)) {
+    if (status == ComponentStatus::not_provisioned) absent.insert(component.name);
+  }
+  double t_s = failure.start_s;
+  for (const Cause& cause : failure.causes) {
+    playback.seek(std::exchange(t_s, t_s + failure.interval_s));
+    if (!absent.contains(cause.subject)) playback.inject(cause);
+  }
+  playback.seek(failure.start_s);
+  return !playback.injections().empty();
+}
+
+std::unique_ptr<Playback> play_script(const Topology& topology, const FailureScript& failure) {
+  std::unique_ptr<Playback> playback = begin_lesson_run(topology, failure);
+  if (inject_script(failure, *playback)) playback->settle();
+  return playback;
+}
+
+LessonStepResult to_step_result(const Playback& playback) {
+  if (playback.injections().empty()) return {.no_failure_injected = true};
+  const ServiceHistory& history = playback.history(0);
+  const ServiceHarm harm =
+      history.harm_between(playback.injections().front().t_s, playback.now_s());
+  const ServicePeriod& last = history.at(playback.now_s());
+  std::ptrdiff_t serving = 0;
+  for (const Playback::GroupView& group : playback.view().groups) {
+    serving =
+        std::max(serving, std::ranges::count_if(group.members, &Playback::MemberView::is_serving));
+  }
+  return {{{"outage", last.is_available ? harm.outage_s : kForever_s},
+           {"failed_requests", last.failed_share == 0 ? harm.failed_requests : kForever_s},
+           {"serving", static_cast<double>(serving)},
+           {"lost_writes", harm.lost_writes}}};
 }
 
 LessonStepResult compute_spof_result(const LazilyCompiledTopology& topology,
@@ -201,6 +199,7 @@ LessonStepResult compute_least_available_service_result(const LazilyCompiledTopo
   Campaign campaign = lesson_campaign(topology, cancelled);
   campaign.effort = Effort::standard;
   const Estimates estimates = simulate(topology, campaign).estimates;
+  if (cancelled) return {};
   const ServiceEstimates& s = *std::ranges::max_element(
       estimates.services, {},
       [](const ServiceEstimates& service) { return service.unavailability.value; });
@@ -213,8 +212,9 @@ LessonStepResult compute_least_available_service_result(const LazilyCompiledTopo
 
 LessonStepResult compute_step_result(const LessonStep& step, const std::atomic<bool>& cancelled) {
   if (step.action == StepAction::none) return {};
-  if (step.action == StepAction::inject_failures) return simulate_injected_failures(step, 0);
   const LazilyCompiledTopology& first = *step.design->topology;
+  if (step.action == StepAction::inject_failures)
+    return to_step_result(*play_script(first, step.failure));
   if (step.action == StepAction::show_spofs) return compute_spof_result(first, cancelled, 1);
   Campaign campaign = lesson_campaign(first, cancelled);
   if (step.action == StepAction::simulate)

@@ -11,8 +11,6 @@
 
 namespace nines {
 
-/// Playback time at which a step injects its first failure.
-inline constexpr double kFirstFailureTime_s = 60.0;
 inline constexpr std::uint64_t kLessonRuns = 10'000;
 
 struct LessonStepResult {
@@ -31,11 +29,15 @@ LessonStepResult to_step_result(const Topology& topology,
                                 std::span<const StructuralAnalysis> structures);
 LessonStepResult to_step_result(const Comparison& comparison);
 
-/// Injects the step's failures into a fresh playback, then seeks back to the first failure. Returns
-/// false if none of the targets was up.
-bool inject_step_failures(const LessonStep& step, Playback& playback);
-/// Simulates the step's injected failures until all their effects are over, without the GUI.
-LessonStepResult simulate_injected_failures(const LessonStep& step, std::uint32_t run);
+/// Returns a run without random failures, at the start of `failure`, which it has yet to inject.
+std::unique_ptr<Playback> begin_lesson_run(const Topology& topology, const FailureScript& failure);
+/// Injects `failure` into such a run, and moves back to the first injection. Returns false if
+/// nothing could be injected.
+bool inject_script(const FailureScript& failure, Playback& playback);
+/// Returns a run into which `failure` was injected, at the time when its effects are over.
+std::unique_ptr<Playback> play_script(const Topology& topology, const FailureScript& failure);
+/// Returns the metrics of the first service in a run that `play_script` has returned.
+LessonStepResult to_step_result(const Playback& playback);
 
 /// Finds the single points of failure of the first `max_services` services.
 LessonStepResult compute_spof_result(const LazilyCompiledTopology& topology,

@@ -7,6 +7,7 @@ namespace nines {
 
 struct GradedSubmission {
   std::string file;
+  std::shared_ptr<const Lesson> lesson;  ///< the edition for which the file was written
   HomeworkSubmission homework;
   StepGrades grades;
   Score score = {};
@@ -20,19 +21,26 @@ std::vector<std::size_t> design_exercise_steps(const Lesson& lesson);
 /// throw if a file cannot be read, or belongs to another lesson.
 class SubmissionGrader {
  public:
-  /// Both arguments must outlive this object.
-  SubmissionGrader(const Lesson& lesson, const std::atomic<bool>& cancelled)
-      : lesson_(lesson), cancelled_(cancelled), previous_grades_(lesson.steps.size()) {}
+  /// `cancelled` must outlive this object.
+  SubmissionGrader(const Lesson& lesson, const std::atomic<bool>& cancelled);
 
   GradedSubmission grade_homework(const std::string& file);
   GradedSubmission grade_topology(const std::string& file, std::size_t step);
 
  private:
-  Grade grade_step(std::size_t step, const StudentStepAttempt& attempt);
+  struct Edition {
+    explicit Edition(Lesson source)
+        : lesson(std::make_shared<const Lesson>(std::move(source))),
+          previous_grades(lesson->steps.size()) {}
+    std::shared_ptr<const Lesson> lesson;
+    StepGrades previous_grades;
+  };
+  Edition& edition_of(const std::string& homework_file);
+  Grade grade_step(Edition& edition, std::size_t step, const StudentStepAttempt& attempt);
 
-  const Lesson& lesson_;
   const std::atomic<bool>& cancelled_;
-  StepGrades previous_grades_;
+  std::vector<Edition> editions_;  ///< the given lesson first
+  std::vector<std::string> unread_editions_;
 };
 
 }  // namespace nines

@@ -8,47 +8,6 @@
 namespace nines {
 namespace {
 
-constexpr int kMaxStepsToIncident = 10'000;
-
-/// A run starts without writes or backups, so a loss in its first moments would not be typical.
-double typical_start_s(const Playback& playback) {
-  double start_s = 60.0;
-  for (const CompiledGroup& group : playback.system().groups) {
-    for (const CompiledBackup& backup : group.backups) {
-      start_s =
-          std::max(start_s, 1.5 * backup.spec.every->mean() + mean_backup_delay_s(group, backup));
-    }
-  }
-  return std::min(start_s, 0.5 * playback.horizon_s());
-}
-
-bool is_all_well(const Playback& playback) {
-  const Playback::SystemView view = playback.view();
-  return std::ranges::all_of(view.services, &Playback::ServiceView::available) &&
-         !contains(view.components, ComponentStatus::failed);
-}
-
-/// Returns when the next event source of the disruption `cause` fires; infinity if none is pending.
-double next_start_s(const Cause& cause, const Playback& playback) {
-  const Model& model = *playback.system().model;
-  const State& state = playback.state();
-  double start_s = kNever;
-  for (std::uint32_t t = 0; t < model.timers.size(); ++t) {
-    const EventSourceId event = model.event_source(TimerId(t));
-    const ScheduledEvent& scheduled = state.scheduled_events[index(event)];
-    if (!scheduled.is_pending()) continue;
-    const Cause own = cause_of(model, event);
-    // A combination names no particular maintenance.
-    const bool is_of_maintenance =
-        own.kind == Cause::Kind::maintenance &&
-        (cause.kind == own.kind ? cause.subject == own.subject
-                                : cause == Cause{.detail = label_of(DowntimePhase::maintenance)});
-    if (is_of_maintenance || own == cause)
-      start_s = std::min(start_s, fire_time_s(scheduled, state.clock_speeds[index(event)]));
-  }
-  return start_s;
-}
-
 bool has_active_role(const Playback& playback, const Playback::SystemView& view,
                      std::size_t component) {
   const std::vector<TopologyGroup>& groups = playback.topology().groups;
@@ -79,46 +38,65 @@ bool inject_failures(const IncidentEvent& event, IncidentRole role, Playback& pl
   }
   std::size_t left = event.count;
   for (const std::size_t c : candidates) {
-    const std::vector<CompiledFailureMode>& modes = playback.system().components[c].failure_modes;
-    const auto mode = std::ranges::find(modes, event.cause.detail, &CompiledFailureMode::name);
-    if (left > 0 && playback.inject_failure(c, static_cast<std::size_t>(mode - modes.begin())))
-      --left;
+    if (left > 0 && playback.inject({Cause::Kind::event, all[c].name, event.cause.detail})) --left;
   }
   return left < event.count;
 }
 
-/// Moves to the first release that takes a service down. A run may have none.
-bool seek_bad_release(const Cause& release, Playback& playback) {
-  for (double start_s = 0.0; (start_s = next_start_s(release, playback)) < playback.horizon_s();) {
-    playback.seek(start_s);
-    const double next_s = next_start_s(release, playback);
-    while (playback.now_s() < next_s && playback.step()) {
-      if (std::ranges::all_of(playback.view().services, &Playback::ServiceView::available))
-        continue;
-      playback.seek(start_s);
-      return true;
-    }
+/// Returns the cause to inject for an event that is no component's failure.
+Cause disruption_of(const IncidentEvent& event, IncidentRole role, const Topology& topology) {
+  if (event.cause.kind == Cause::Kind::maintenance) {
+    return role == IncidentRole::bad_release ? bad_deployment(event.cause.subject)
+                                             : Cause{Cause::Kind::maintenance, event.cause.subject};
   }
-  return false;
+  // A combination names no particular maintenance.
+  const bool is_any_maintenance =
+      event.cause == Cause{.detail = label_of(DowntimePhase::maintenance)};
+  return is_any_maintenance && !topology.planned_work.empty()
+             ? Cause{Cause::Kind::maintenance, topology.planned_work.front().name}
+             : event.cause;
 }
 
 }  // namespace
 
-bool start_incident(const Incident& incident, Playback& playback) {
-  if (incident.role == IncidentRole::bad_release)
-    return seek_bad_release(incident.events.front().cause, playback);
-  bool is_scheduled = false;
-  for (const IncidentEvent& event : incident.events) {
-    if (!event.components.empty() || is_scheduled) continue;
-    const double start_s = next_start_s(event.cause, playback);
-    if (!(start_s < playback.horizon_s())) return false;
-    playback.seek(start_s);
-    is_scheduled = true;
+Cause bad_deployment(const std::string& name) {
+  return {Cause::Kind::phase, name, name, DowntimePhase::bad_deployment};
+}
+
+std::vector<Cause> list_disruptions(const Topology& topology) {
+  std::vector<Cause> all;
+  for (const TopologyService& service : topology.services) {
+    for (const SurgeSpec& surge : service.spec.surges)
+      all.push_back({Cause::Kind::load_surge, service.name, surge.name.name});
   }
-  if (!is_scheduled) {
-    playback.seek(typical_start_s(playback));
-    for (int step = 0; step < kMaxStepsToIncident && !is_all_well(playback) && playback.step();)
-      ++step;
+  for (const PlannedWork& work : topology.planned_work) {
+    if (work.spec.bad) all.push_back(bad_deployment(work.name));
+    all.push_back({Cause::Kind::maintenance, work.name});
+  }
+  return all;
+}
+
+double typical_start_s(const Playback& playback) {
+  double start_s = 60.0;
+  for (const CompiledGroup& group : playback.system().groups) {
+    for (const CompiledBackup& backup : group.backups) {
+      start_s =
+          std::max(start_s, 1.5 * backup.spec.every->mean() + mean_backup_delay_s(group, backup));
+    }
+  }
+  return std::min(start_s, 0.5 * playback.horizon_s());
+}
+
+bool start_incident(const Incident& incident, Playback& playback) {
+  playback.seek(typical_start_s(playback));
+  for (const IncidentEvent& event : incident.events) {
+    if (!event.components.empty()) continue;
+    const Cause cause = disruption_of(event, incident.role, playback.topology());
+    // The load of the scheduled hour matters.
+    const double start_s = playback.scheduled_start_s(cause);
+    if (playback.injections().empty() && start_s < playback.horizon_s() / 2)
+      playback.seek(std::max(playback.now_s(), start_s - 1.0));
+    if (!playback.inject(cause)) return false;
   }
   return std::ranges::all_of(incident.events, [&](const IncidentEvent& event) {
     return event.components.empty() || inject_failures(event, incident.role, playback);

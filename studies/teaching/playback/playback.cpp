@@ -2,97 +2,91 @@
 
 #include <algorithm>
 #include <cmath>
-#include <deque>
-#include <functional>
+#include <ranges>
 #include <utility>
 
-#include "engine/run/fluids.hpp"
+#include "engine/base/lists.hpp"
 
 namespace nines {
 namespace {
 
 constexpr std::size_t kActionsPerCheckpoint = 32;
+/// Ends a look-ahead through events that go on for ever, such as those of a crash loop.
+constexpr int kMaxEventsAhead = 2000;
+/// Stretches every time to failure far beyond the horizon.
+constexpr double kNoRandomFailures = 1e-12;
 
-/// Stops the run as soon as any service goes down.
-class StopAtOutageObserver final : public Observer {
+/// Makes the release that starts now a bad one, and leaves all other draws alone.
+class BadReleaseHook final : public DrawHook {
  public:
-  explicit StopAtOutageObserver(const System& system) : system_(system) {}
-  bool has_outage = false;
-  void on_run_begin(const ObserverRunView&) override { has_outage = false; }
-  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool up,
-                        EventSourceId) override {
-    const auto matches = [&](const CompiledService& s) { return s.available == signal; };
-    if (up || std::ranges::none_of(system_.services, matches)) return;
-    has_outage = true;
-    snapshot.control.stop_requested = true;
+  explicit BadReleaseHook(double bad_share) : bad_share_(bad_share) {}
+  double override_duration_s(const DrawContext&, DistributionId, double drawn_s) override {
+    return drawn_s;
+  }
+  std::size_t override_choice(const DrawContext&, ReactionId, std::span<const double> weights,
+                              std::size_t drawn) override {
+    return weights.size() == 2 && weights[1] == bad_share_ ? 1 : drawn;
   }
 
  private:
-  const System& system_;
+  double bad_share_;
 };
 
 }  // namespace
 
-std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uint64_t seed,
-                                                  std::uint32_t first_run, double horizon_s,
-                                                  std::uint32_t max_runs,
-                                                  const std::atomic<bool>& interrupted) {
-  StopAtOutageObserver detector(system);
-  Simulator simulator(*system.model,
-                      {seed, StartCondition::all_components_new, SimdWidth::automatic, horizon_s},
-                      {&detector});
-  for (std::uint32_t run = first_run; run - first_run < max_runs && !interrupted.load(); ++run) {
-    simulator.begin_run(run);
-    simulator.advance(horizon_s);
-    if (detector.has_outage) return run;
-  }
-  return std::nullopt;
-}
-
-class Playback::LostWritesObserver final : public Observer {
+class Playback::LossObserver final : public Observer {
  public:
-  LostWritesObserver(const System& system, std::vector<PrimaryHistory>& histories)
-      : system_(system), primary_history_by_group_(histories) {}
+  explicit LossObserver(Playback& playback) : playback_(playback) {}
   void on_reward(const ObserverRunView&, MeasureId measure, double amount) override {
-    for (std::size_t g = 0; g < system_.groups.size(); ++g) {
-      const auto& replication = system_.groups[g].replication_measures;
-      if (replication && replication->has_workload() && replication->lost_writes == measure)
-        primary_history_by_group_[g].lost_writes += amount;
+    for (auto&& [group, history] :
+         std::views::zip(playback_.system_->groups, playback_.primary_history_by_group_)) {
+      const auto& replication = group.replication_measures;
+      if (!replication) continue;
+      if (replication->has_workload() && replication->lost_writes == measure)
+        history.lost_writes += amount;
+      if (replication->unrecoverable_losses == measure && amount > 0)
+        history.has_lost_all_data = true;
+    }
+    for (auto&& [service, interrupted] :
+         std::views::zip(playback_.services_, playback_.interrupted_requests_)) {
+      for (const CompiledService::InFlightFailures& failures : service->in_flight_failures) {
+        if (failures.requests == measure && service->has_workload) interrupted += amount;
+      }
     }
   }
 
  private:
-  const System& system_;
-  std::vector<PrimaryHistory>& primary_history_by_group_;
+  Playback& playback_;
 };
 
 Playback::Playback(const Topology& topology, std::uint64_t seed, std::uint32_t run,
-                   double horizon_s)
+                   double horizon_s, RandomFailures random_failures)
     : topology_(topology),
       system_(compile(topology_, DistributionForm::as_written, AddManualFaultMode::yes)),
-      seed_(seed),
-      run_number_(run),
-      horizon_s_(horizon_s) {
+      horizon_s_(horizon_s),
+      random_failures_(random_failures),
+      histories_(topology.services.size()),
+      component_statuses_(topology.components.size()),
+      interrupted_requests_(topology.services.size()) {
+  for (const CompiledService& service : system_->services) {
+    if (!service.parent_service_index) services_.push_back(&service);
+  }
+  CHECK(services_.size() == histories_.size(), "{} services were compiled", services_.size());
   tracer_ =
       std::make_unique<Tracer>(*system_, [this](const TraceLine& line) { trace_.push_back(line); });
-  loss_observer_ = std::make_unique<LostWritesObserver>(*system_, primary_history_by_group_);
-  const SimulatorOptions options{seed_, StartCondition::all_components_new, SimdWidth::automatic,
-                                 horizon_s_};
+  loss_observer_ = std::make_unique<LossObserver>(*this);
+  const SimulatorOptions options{seed, StartCondition::all_components_new, SimdWidth::automatic,
+                                 horizon_s_,
+                                 random_failures == RandomFailures::on ? 1.0 : kNoRandomFailures};
   simulator_ = std::make_unique<Simulator>(
       *system_->model, options, std::vector<Observer*>{tracer_.get(), loss_observer_.get()},
       tracer_.get());
   for (const CompiledGroup& group : system_->groups)
     primary_history_by_group_.emplace_back().lost_writes_by_member.resize(group.members.size());
-  simulator_->begin_run(run_number_);
+  simulator_->begin_run(run);
   record_primaries_and_losses();
-  for (std::size_t c = 0; c < system_->components.size(); ++c) {
-    component_statuses_.push_back(compute_status(c));
-    if (component_statuses_[c] != ComponentStatus::up)
-      status_changes_.push_back({0.0, false, c, component_statuses_[c]});
-  }
-  for (const CompiledService& service : system_->services) {
-    service_up_.push_back(simulator_->value(service.available));
-  }
+  update_statuses();
+  record_periods();
   save_checkpoint();
 }
 
@@ -112,7 +106,7 @@ bool Playback::step() {
       now_s_ = horizon_s_;
       return false;
     }
-    actions_.push_back({Action::Kind::event, next_s, {}});
+    actions_.push_back({Action::Kind::event, next_s});
   }
   perform_next_action();
   now_s_ = actions_[performed_action_count_ - 1].t_s;
@@ -126,38 +120,99 @@ bool Playback::step_to_notable_event() {
   return false;
 }
 
-std::optional<double> Playback::next_notable_event_s(double until_s) {
-  return next_time_when(until_s,
-                        [this] { return actions_[performed_action_count_ - 1].is_notable; });
+/// True while a recorded injection, a repair, a restart, or a timer that a failure or a disruption
+/// has led to, is still to come.
+bool Playback::has_pending_effects() const {
+  if (!injections_.empty() && injections_.back().action_index >= performed_action_count_)
+    return true;
+  const Model& model = *system_->model;
+  const std::size_t mode_count = model.failure_modes.size();
+  const std::size_t first_timer = mode_count + model.restartable_components.size();
+  for (std::size_t e = 0; e < state().scheduled_events.size(); ++e) {
+    if (!(fire_time_s(state().scheduled_events[e], state().clock_speeds[e]) < horizon_s_)) continue;
+    if (e < first_timer) {
+      if (e >= mode_count || state().mode_failed[e] != 0) return true;
+      continue;
+    }
+    const Timer& timer = model.timers[e - first_timer];
+    const EventSourceId root = state().timers[e - mode_count].root_cause;
+    if (timer.is_root_cause || is_routine(timer) || root == kNone<EventSourceId>) continue;
+    if (index(root) < first_timer || model.timers[index(root) - first_timer].is_root_cause)
+      return true;
+  }
+  return false;
 }
 
-std::optional<double> Playback::recovery_phase_end_s(std::size_t group, double until_s) {
-  const DowntimePhase phase = current_recovery_phase(group);
-  return next_time_when(until_s, [&] { return current_recovery_phase(group) != phase; });
+Playback::Forecast Playback::forecast() {
+  const double from_s = now_s_;
+  const std::size_t position = performed_action_count_;
+  const auto groups = std::views::iota(0UZ, system_->groups.size());
+  const auto phase_of = std::bind_front(&Playback::current_recovery_phase, this);
+  const auto phases = groups | std::views::transform(phase_of) | std::ranges::to<std::vector>();
+  const auto is_recovering = [&](std::size_t g) { return phase_of(g) != DowntimePhase::none; };
+  Forecast forecast{.phase_end_s = std::vector<std::optional<double>>(phases.size())};
+  for (int count = 0; count < kMaxEventsAhead; ++count) {
+    const bool has_next = forecast.next_event_s.has_value();
+    if (has_next && std::ranges::none_of(groups, is_recovering)) break;
+    const bool waits = (!has_next && random_failures_ == RandomFailures::on) ||
+                       next_event_s() <= from_s + kQuietPeriodAfterFailure_s;
+    if (!(waits || has_pending_effects()) || !step()) break;
+    const Action& action = actions_[performed_action_count_ - 1];
+    if (has_next && action.kind != Action::Kind::event) break;
+    for (const std::size_t g : groups) {
+      if (!forecast.phase_end_s[g] && phase_of(g) != phases[g]) forecast.phase_end_s[g] = now_s_;
+    }
+    forecast.lost_writes =
+        histories_.front().at(now_s_).lost_writes - histories_.front().at(from_s).lost_writes;
+    if (has_next || !action.is_notable || now_s_ == from_s) continue;
+    forecast.next_event_s = now_s_;
+    const auto lines = trace_ | std::views::drop(action.trace_size_before);
+    const auto line = std::ranges::find_if(lines, [](auto& l) { return !l.sentence.empty(); });
+    if (line != lines.end() && action.kind == Action::Kind::event)
+      forecast.next_sentence = line->sentence;
+  }
+  if (performed_action_count_ > position) rewind_to(position);
+  now_s_ = from_s;
+  const auto later = std::ranges::upper_bound(injections_, from_s, {}, &Injection::t_s);
+  if (!forecast.next_event_s && later != injections_.end()) forecast.next_event_s = later->t_s;
+  return forecast;
+}
+
+void Playback::settle() {
+  for (int count = 0; count < kMaxEventsAhead; ++count) {
+    const std::optional<double> next_s = forecast().next_event_s;
+    if (!next_s) return;
+    seek(*next_s);
+  }
 }
 
 /// Returns the recovery step that the group waits for. A return to service delays no recovery.
 DowntimePhase Playback::current_recovery_phase(std::size_t group) const {
-  for (const PhaseSignal& wait : system_->groups[group].downtime_phases) {
+  const CompiledGroup& compiled = system_->groups[group];
+  for (const PhaseSignal& wait : compiled.downtime_phases) {
     if (wait.phase != DowntimePhase::return_to_service && !simulator_->value(wait.signal))
       return wait.phase;
   }
-  return DowntimePhase::none;
+  // Without roles, an undetected failure does not take the group down, and so is not listed above.
+  const auto is_undetected = [&](const CompiledGroup::FailoverMeasures::MonitoredMember& member) {
+    return !simulator_->value(member.no_undetected_failure);
+  };
+  return compiled.roles.active_count == 0 &&
+                 std::ranges::any_of(compiled.failover_measures.monitored, is_undetected)
+             ? DowntimePhase::detection
+             : DowntimePhase::none;
 }
 
-std::optional<double> Playback::next_time_when(double until_s,
-                                               const std::function<bool()>& condition) {
-  const double now_s = now_s_;
-  const std::size_t recorded = actions_.size();
-  std::optional<double> found;
-  while (!found && next_event_s() <= until_s && step()) {
-    if (now_s_ > now_s && condition()) found = now_s_;
+DowntimePhase Playback::current_phase_of_service(const CompiledService& service) const {
+  for (const std::size_t g : service.group_indices) {
+    if (const DowntimePhase phase = current_recovery_phase(g); phase != DowntimePhase::none)
+      return phase;
   }
-  seek(now_s);
-  // Discard the actions that only the look-ahead recorded, so that the timeline does not grow.
-  actions_.resize(std::max(recorded, performed_action_count_));
-  while (checkpoints_.back().action_count > actions_.size()) checkpoints_.pop_back();
-  return found;
+  for (const CompiledService::Phase& wait : service.downtime_phases) {
+    if (wait.cause.phase != DowntimePhase::return_to_service && !simulator_->value(wait.signal))
+      return wait.cause.phase;
+  }
+  return DowntimePhase::none;
 }
 
 bool Playback::step_back() {
@@ -201,31 +256,34 @@ void Playback::seek(double t_s) {
   now_s_ = t_s;
 }
 
-/// Performs the next recorded event or manual fault, and records its effects.
+/// Performs the next recorded event or injection, and records its effects.
 void Playback::perform_next_action() {
   Action& action = actions_[performed_action_count_];
   action.trace_size_before = trace_.size();
-  action.status_change_count_before = status_changes_.size();
   perform_action(action);
   ++performed_action_count_;
-  record_status_changes();
+  const bool has_new_status = update_statuses();
   record_primaries_and_losses();
-  action.is_notable = status_changes_.size() > action.status_change_count_before ||
-                      action.kind != Action::Kind::event;
-  for (std::size_t i = action.trace_size_before; i < trace_.size(); ++i) {
-    action.is_notable = action.is_notable || !trace_[i].sentence.empty();
+  if (performed_action_count_ > recorded_action_count_) {
+    recorded_action_count_ = performed_action_count_;
+    const auto is_news = [](const TraceLine& l) { return !l.sentence.empty() && !l.is_routine; };
+    action.is_notable =
+        record_periods() || has_new_status || action.kind != Action::Kind::event ||
+        std::ranges::any_of(trace_ | std::views::drop(action.trace_size_before), is_news);
   }
   if (performed_action_count_ % kActionsPerCheckpoint == 0) save_checkpoint();
 }
 
 void Playback::perform_action(const Action& action) {
-  if (action.kind == Action::Kind::event) {
-    simulator_->process_next_instant(horizon_s_);
-    return;
-  }
-  simulator_->advance(action.t_s);
-  action.kind == Action::Kind::failure ? simulator_->inject_failure(action.mode)
-                                       : simulator_->finish_repair(action.mode);
+  if (action.kind != Action::Kind::event) simulator_->advance(action.t_s);
+  const FailureModeId mode{static_cast<std::uint32_t>(index(action.source))};
+  if (action.kind == Action::Kind::failure) return simulator_->inject_failure(mode);
+  if (action.kind == Action::Kind::repair) return simulator_->finish_repair(mode);
+  if (action.kind == Action::Kind::start) simulator_->set_remaining_time(action.source, 0.0);
+  BadReleaseHook hook(action.bad_release_share.value_or(0.0));
+  simulator_->set_draw_hook(action.bad_release_share ? &hook : nullptr);
+  simulator_->process_next_instant(horizon_s_);
+  simulator_->set_draw_hook(nullptr);
 }
 
 void Playback::rewind_to(std::size_t position) {
@@ -236,12 +294,9 @@ void Playback::rewind_to(std::size_t position) {
   trace_.resize(checkpoint.action_count < actions_.size()
                     ? actions_[checkpoint.action_count].trace_size_before
                     : trace_.size());
-  status_changes_.resize(checkpoint.action_count < actions_.size()
-                             ? actions_[checkpoint.action_count].status_change_count_before
-                             : status_changes_.size());
   performed_action_count_ = checkpoint.action_count;
   component_statuses_ = checkpoint.statuses;
-  service_up_ = checkpoint.service_up;
+  interrupted_requests_ = checkpoint.interrupted_requests;
   primary_history_by_group_ = checkpoint.primary_histories;
   simulator_->load(checkpoint.state);
   *tracer_ = checkpoint.tracer;  // must follow `load`, which resets the tracer
@@ -251,18 +306,70 @@ void Playback::rewind_to(std::size_t position) {
 void Playback::save_checkpoint() {
   if (!checkpoints_.empty() && checkpoints_.back().action_count >= performed_action_count_) return;
   checkpoints_.push_back({performed_action_count_, simulator_->current_state(), *tracer_,
-                          component_statuses_, service_up_, primary_history_by_group_});
+                          component_statuses_, interrupted_requests_, primary_history_by_group_});
 }
 
 void Playback::discard_future() {
-  actions_.resize(performed_action_count_);
+  while (actions_.size() > performed_action_count_) {
+    if (actions_.back().kind != Action::Kind::event) injections_.pop_back();
+    actions_.pop_back();
+  }
   while (checkpoints_.back().action_count > performed_action_count_) checkpoints_.pop_back();
+  for (ServiceHistory& history : histories_) history.discard_after(now_s_);
+  recorded_action_count_ = performed_action_count_;
 }
 
-void Playback::add_manual_action(Action::Kind kind, FailureModeId mode) {
+void Playback::add_manual_action(Action action, Cause cause) {
   discard_future();
-  actions_.push_back({kind, now_s_, mode});
+  action.t_s = now_s_;
+  actions_.push_back(action);
+  injections_.push_back(
+      {now_s_, std::move(cause), action.kind == Action::Kind::repair, performed_action_count_});
   perform_next_action();
+}
+
+/// Returns the pending timer that starts the disruption `cause`.
+std::optional<EventSourceId> Playback::start_timer_of(const Cause& cause) const {
+  const Model& model = *system_->model;
+  const Cause started =
+      cause.kind == Cause::Kind::phase ? Cause{Cause::Kind::maintenance, cause.detail} : cause;
+  for (std::uint32_t t = 0; t < model.timers.size(); ++t) {
+    const EventSourceId event = model.event_source(TimerId(t));
+    const ScheduledEvent& scheduled = state().scheduled_events[index(event)];
+    if (scheduled.is_pending() && scheduled.distribution != kLevelCrossing &&
+        cause_of(model, event) == started)
+      return event;
+  }
+  return std::nullopt;
+}
+
+double Playback::scheduled_start_s(const Cause& cause) const {
+  const std::optional<EventSourceId> timer = start_timer_of(cause);
+  if (!timer) return kNever;
+  return fire_time_s(state().scheduled_events[index(*timer)], state().clock_speeds[index(*timer)]);
+}
+
+bool Playback::inject(const Cause& cause) {
+  if (cause.kind == Cause::Kind::component || cause.kind == Cause::Kind::event) {
+    const auto part =
+        std::ranges::find(system_->components, cause.subject, &CompiledComponent::name);
+    if (part != system_->components.end()) {
+      const auto c = static_cast<std::size_t>(part - system_->components.begin());
+      if (cause.kind == Cause::Kind::component) return fail_component(c);
+      const auto mode =
+          std::ranges::find(part->failure_modes, cause.detail, &CompiledFailureMode::name);
+      if (mode != part->failure_modes.end())
+        return inject_failure(c, static_cast<std::size_t>(mode - part->failure_modes.begin()));
+    }
+  }
+  if (!(scheduled_start_s(cause) < kNever) || !(now_s_ < horizon_s_)) return false;
+  Action start{.kind = Action::Kind::start, .source = start_timer_of(cause).value_or({})};
+  for (const PlannedWork& work : topology_.planned_work) {
+    if (cause.kind == Cause::Kind::phase && work.name == cause.detail && work.spec.bad)
+      start.bad_release_share = *work.spec.bad->share;
+  }
+  add_manual_action(start, cause);
+  return true;
 }
 
 bool Playback::inject_failure(std::size_t component, std::size_t mode) {
@@ -270,13 +377,18 @@ bool Playback::inject_failure(std::size_t component, std::size_t mode) {
   if (mode >= compiled.failure_modes.size() ||
       simulator_->has_failed(compiled.failure_modes[mode].id))
     return false;
-  add_manual_action(Action::Kind::failure, compiled.failure_modes[mode].id);
+  const CompiledFailureMode& failing = compiled.failure_modes[mode];
+  add_manual_action(
+      {.kind = Action::Kind::failure, .source = system_->model->event_source(failing.id)},
+      failing.name == kManualFaultMode ? Cause{Cause::Kind::component, compiled.name}
+                                       : Cause{Cause::Kind::event, compiled.name, failing.name});
   return true;
 }
 
 bool Playback::fail_component(std::size_t component) {
   const std::vector<CompiledFailureMode>& modes = system_->components[component].failure_modes;
-  return !modes.empty() && inject_failure(component, modes.size() - 1);
+  const auto manual = std::ranges::find(modes, kManualFaultMode, &CompiledFailureMode::name);
+  return inject_failure(component, static_cast<std::size_t>(manual - modes.begin()));
 }
 
 bool Playback::repair_mode(std::size_t component, std::size_t mode) {
@@ -285,7 +397,8 @@ bool Playback::repair_mode(std::size_t component, std::size_t mode) {
   const FailureModeId id = compiled.failure_modes[mode].id;
   if (!simulator_->has_failed(id) || !state().scheduled_events[index(id)].is_pending())
     return false;
-  add_manual_action(Action::Kind::repair, id);
+  add_manual_action({.kind = Action::Kind::repair, .source = system_->model->event_source(id)},
+                    {Cause::Kind::component, compiled.name});
   return true;
 }
 
@@ -323,20 +436,39 @@ ComponentStatus Playback::compute_status(std::size_t c) const {
   return is_degraded ? ComponentStatus::degraded : ComponentStatus::up;
 }
 
-void Playback::record_status_changes() {
-  const double t_s = simulator_->current_state().now_s;
+bool Playback::update_statuses() {
+  bool has_changed = false;
   for (std::size_t c = 0; c < component_statuses_.size(); ++c) {
     const ComponentStatus now = compute_status(c);
-    if (now == component_statuses_[c]) continue;
-    component_statuses_[c] = now;
-    status_changes_.push_back({t_s, false, c, now});
+    has_changed = std::exchange(component_statuses_[c], now) != now || has_changed;
   }
-  for (std::size_t s = 0; s < service_up_.size(); ++s) {
-    const bool now = simulator_->value(system_->services[s].available);
-    if (now == service_up_[s]) continue;
-    service_up_[s] = now;
-    status_changes_.push_back({t_s, true, s, now ? ComponentStatus::up : ComponentStatus::failed});
+  return has_changed;
+}
+
+bool Playback::record_periods() {
+  double lost_writes = 0.0;
+  for (const PrimaryHistory& group : primary_history_by_group_) lost_writes += group.lost_writes;
+  bool has_changed = false;
+  for (std::size_t s = 0; s < services_.size(); ++s) {
+    const CompiledService& service = *services_[s];
+    const ServicePeriod now{
+        .start_s = state().now_s,
+        .offered_per_s = service.has_workload ? simulator_->numeric_output(service.metrics_source,
+                                                                           service.metrics_offset)
+                                              : 1.0,
+        .failed_share = failing_share(service, *simulator_),
+        .is_available = simulator_->value(service.available),
+        .phase = current_phase_of_service(service),
+        .interrupted_requests = interrupted_requests_[s],
+        .lost_writes = lost_writes};
+    if (!histories_[s].periods().empty()) {
+      const ServicePeriod& before = histories_[s].periods().back();
+      has_changed = has_changed || std::abs(now.failed_share - before.failed_share) > 1e-9 ||
+                    now.is_available != before.is_available || now.phase != before.phase;
+    }
+    histories_[s].record(now);
   }
+  return has_changed;
 }
 
 /// Follows the active role of each group, and attributes newly lost writes to the member that had
@@ -358,192 +490,6 @@ void Playback::record_primaries_and_losses() {
     const std::size_t loser = previous_rival && !history.rival ? *previous_rival : previous_primary;
     history.lost_writes_by_member[loser] +=
         history.lost_writes - std::exchange(history.attributed_lost_writes, history.lost_writes);
-  }
-}
-
-std::optional<std::size_t> Playback::current_host(std::size_t c) const {
-  if (component_statuses_[c] == ComponentStatus::not_provisioned) return std::nullopt;
-  const std::vector<SignalId>& is_on_host = system_->components[c].placed_on_host_signals;
-  for (std::size_t h = 0; h < is_on_host.size(); ++h) {
-    if (simulator_->value(is_on_host[h])) return topology_.components[c].candidate_hosts[h];
-  }
-  return std::nullopt;
-}
-
-double Playback::furthest_played_time_s() const {
-  return std::max(now_s_, actions_.empty() ? 0.0 : actions_.back().t_s);
-}
-
-Playback::SystemView Playback::view() const {
-  SystemView view;
-  view.t_s = now_s_;
-  view.components = component_statuses_;
-  for (std::size_t c = 0; c < topology_.components.size(); ++c)
-    view.hosts.push_back(current_host(c));
-  for (const CompiledService& service : system_->services) {
-    ServiceView& s = view.services.emplace_back();
-    s.available = simulator_->value(service.available);
-    s.has_load = service.has_workload;
-    if (!service.has_workload) continue;
-    std::array<double, ServiceStateMetrics::kFieldCount> numbers{};
-    for (std::uint32_t i = 0; i < ServiceStateMetrics::kFieldCount; ++i) {
-      numbers[i] = simulator_->numeric_output(service.metrics_source, service.metrics_offset + i);
-    }
-    const ServiceStateMetrics now = ServiceStateMetrics::read(numbers.data());
-    s.offered_per_s = now.offered_per_s;
-    s.served_per_s = now.served_per_s;
-    s.response_time_s = now.mean_response_s;
-  }
-  const Model& model = *system_->model;
-  State current = state();  // a copy at the current time, to include inflow since the last event
-  current.now_s = now_s_;
-  const auto level = [&](FluidId id) {
-    return level_at(state().fluids[index(id)], model.fluids[index(id)], now_s_);
-  };
-  for (std::size_t g = 0; g < system_->groups.size(); ++g) {
-    const CompiledGroup& group = system_->groups[g];
-    GroupView& out = view.groups.emplace_back();
-    const PrimaryHistory& history = primary_history_by_group_[g];
-    out.lost_writes = history.lost_writes;
-    out.primary = history.primary;
-    out.recovery_phase = current_recovery_phase(g);
-    out.has_split_brain = group.failover_measures.no_split_brain != kNone<SignalId> &&
-                          !simulator_->value(group.failover_measures.no_split_brain);
-    if (group.queue_measures) out.queued_writes = level(group.queue_measures->backlog);
-    for (const CompiledGroup::Member& member : group.members) {
-      MemberView& m = out.members.emplace_back();
-      m.is_active = member.active == kNone<VariableId> || simulator_->variable(member.active) != 0;
-      bool usable = member.usable == kNone<SignalId> || simulator_->value(member.usable);
-      for (const SignalId condition : member.conditions) {
-        usable = usable && simulator_->value(condition);
-      }
-      m.is_serving = m.is_active && usable;
-      m.lost_writes = history.lost_writes_by_member[out.members.size() - 1];
-      if (member.feed.backlog == kNone<FluidId>) continue;
-      m.is_replica = true;
-      m.missing_writes = level(member.feed.backlog);
-      m.is_behind = m.missing_writes >= 0.5;
-      if (member.feed.unsent_writes == kNone<FluidId>) continue;
-      const FluidDefinition& definition = model.fluids[index(member.feed.unsent_writes)];
-      // A replica that is updated periodically also misses the writes since its last snapshot.
-      if (definition.inflow_window == kNone<DistributionId>) {
-        m.missing_writes += level(member.feed.unsent_writes);
-        continue;
-      }
-      m.lag_s = model.distribution(definition.inflow_window).mean();
-      // A replica that is in sync is missing only the writes in transit.
-      if (m.missing_writes <= 0) {
-        m.missing_writes =
-            inflow_in_last_window(current, member.feed.unsent_writes, definition, m.lag_s);
-      }
-    }
-  }
-  compute_traffic(view);
-  return view;
-}
-
-namespace {
-
-/// Routes traffic along the paths with the fewest links, using only components that are up.
-class ShortestPathTrafficRouter {
- public:
-  using IsUsable = std::function<bool(std::size_t)>;
-  ShortestPathTrafficRouter(const Topology& topology, const System& system, IsUsable is_usable)
-      : system_(system), is_usable_(std::move(is_usable)), adjacency_(topology.components.size()) {
-    for (std::size_t l = 0; l < topology.components.size(); ++l) {
-      const std::vector<std::size_t>& ends = topology.components[l].link_end_components;
-      if (ends.size() != 2 || !is_usable_(l)) continue;
-      adjacency_[ends[0]].emplace_back(ends[1], l);
-      adjacency_[ends[1]].emplace_back(ends[0], l);
-    }
-  }
-
-  /// Adds `per_s` to `flows` for every link on the path from `source` to each target.
-  void add_flow(std::size_t source, const std::vector<std::size_t>& targets, double per_s,
-                std::vector<double>& flows) const {
-    std::vector<Predecessor> predecessors(adjacency_.size());
-    std::deque<std::size_t> queue{source};
-    predecessors[source].is_reached = true;
-    while (!queue.empty()) {
-      const std::size_t current = queue.front();
-      queue.pop_front();
-      if (current != source && !system_.components[current].forwards_traffic) continue;
-      for (const auto& [other, link] : adjacency_[current]) {
-        if (predecessors[other].is_reached || !is_usable_(other)) continue;
-        predecessors[other] = {current, link, true};
-        queue.push_back(other);
-      }
-    }
-    for (std::size_t target : targets) {
-      if (!predecessors[target].is_reached) continue;
-      for (; target != source; target = predecessors[target].component)
-        flows[predecessors[target].link] += per_s;
-    }
-  }
-
- private:
-  struct Predecessor {
-    std::size_t component = 0;
-    std::size_t link = 0;
-    bool is_reached = false;
-  };
-  const System& system_;
-  IsUsable is_usable_;
-  std::vector<std::vector<std::pair<std::size_t, std::size_t>>> adjacency_;
-};
-
-}  // namespace
-
-/// Returns the components that are serving in group `g`, including those of nested groups.
-std::vector<std::size_t> Playback::serving_components(const SystemView& view, std::size_t g) const {
-  std::vector<std::size_t> out;
-  std::vector<std::size_t> groups{g};
-  for (std::size_t i = 0; i < groups.size(); ++i) {
-    const std::vector<ComponentOrGroupRef>& members = topology_.groups[groups[i]].members;
-    for (std::size_t m = 0; m < members.size(); ++m) {
-      if (!view.groups[groups[i]].members[m].is_serving) continue;
-      members[m].is_group ? groups.push_back(members[m].index) : out.push_back(members[m].index);
-    }
-  }
-  return out;
-}
-
-/// Computes link traffic. Served requests flow in equal parts from each component that serves one
-/// step of a request path to each that serves the next, along shortest paths.
-void Playback::compute_traffic(SystemView& view) const {
-  view.link_requests_per_s.assign(topology_.components.size(), 0.0);
-  if (!topology_.has_links()) return;
-  const ShortestPathTrafficRouter shortest_paths(topology_, *system_, [&](std::size_t c) {
-    return view.components[c] == ComponentStatus::up ||
-           view.components[c] == ComponentStatus::degraded;
-  });
-  for (const TopologyService& service : topology_.services) {
-    const auto compiled =
-        std::ranges::find(system_->services, service.name, &CompiledService::name);
-    if (compiled == system_->services.end()) continue;
-    const ServiceView& now =
-        view.services[static_cast<std::size_t>(compiled - system_->services.begin())];
-    if (!now.has_load || now.offered_per_s <= 0) continue;
-    double total_per_s = 0.0;
-    for (const RequestPath& path : service.paths) total_per_s += path.requests_per_s;
-    for (const RequestPath& path : service.paths) {
-      if (total_per_s <= 0) break;
-      const double rate_per_s = now.served_per_s * path.requests_per_s / total_per_s;
-      std::vector<std::size_t> sources{service.client_component};
-      for (const RequestStep& step : path.steps) {
-        std::vector<std::size_t> targets;
-        for (const std::size_t g : step.groups) {
-          for (const std::size_t c : serving_components(view, g)) targets.push_back(c);
-        }
-        if (targets.empty()) break;
-        const double per_pair_per_s =
-            rate_per_s / static_cast<double>(sources.size() * targets.size());
-        for (const std::size_t source : sources) {
-          shortest_paths.add_flow(source, targets, per_pair_per_s, view.link_requests_per_s);
-        }
-        sources = std::move(targets);
-      }
-    }
   }
 }
 

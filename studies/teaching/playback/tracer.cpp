@@ -21,7 +21,6 @@ Message describe_detection(const std::string& group, const std::string& member, 
 
 /// Only the failure modes that nines adds have names with spaces, and only those are translated.
 Message describe_failure_mode(std::string_view name) {
-  if (name == kManualFaultMode) return "injected fault";
   const std::size_t space = name.rfind(' ');
   if (name.starts_with("experiment ")) return {"experiment {}", name.substr(name.find(' ') + 1)};
   if (name.starts_with("mistake in ")) return {"mistake in {}", name.substr(space + 1)};
@@ -98,6 +97,11 @@ Message describe_loss(bool is_writes, double amount, const std::string& name) {
 
 }  // namespace
 
+bool is_routine(const Timer& timer) {
+  return timer.role == TimerRole::load_profile || timer.role == TimerRole::load_growth ||
+         timer.role == TimerRole::backup;
+}
+
 Tracer::Tracer(const System& system, Listener listener)
     : system_(&system),
       listener_(std::move(listener)),
@@ -142,11 +146,10 @@ void Tracer::on_event(double t_s, EventSourceId event, const StateView& after) {
     }
   } else {
     // A timer with no description gets no sentence in the trace; only its effects are shown.
-    const Message& description =
-        model.timers[i - model.failure_modes.size() - model.restartable_components.size()]
-            .description;
-    emit_line({t_s, "timer", model.event_source_name(event), description.english(), Tone::plain,
-               true, description});
+    const Timer& timer =
+        model.timers[i - model.failure_modes.size() - model.restartable_components.size()];
+    emit_line({t_s, "timer", model.event_source_name(event), timer.description.english(),
+               Tone::plain, true, timer.description, "", is_routine(timer)});
   }
   for (auto& [mode, failed] : mode_failed_) {
     const bool is_failed = after.has_failed(FailureModeId(static_cast<std::uint32_t>(mode)));
@@ -237,7 +240,9 @@ void Tracer::trace_failure_or_repair(double t_s, std::size_t i, const StateView&
   const Message mode_name = describe_failure_mode(name);
   Message sentence({restarts, "{} is repaired ({}) and restarts", "{} is repaired ({})"}, component,
                    mode_name);
-  if (fails && is_induced) {
+  if (name == kManualFaultMode) {
+    sentence = Message({fails, "You broke {}", "You repaired {}"}, component);
+  } else if (fails && is_induced) {
     sentence = Message(
         {is_injected, "{} fails: {} (fault injected)", "{} fails: {} (triggered by another event)"},
         component, mode_name);

@@ -1,4 +1,4 @@
-// Describes the events of a run in sentences, for `nines trace` and the playback.
+// Describes the events of a run in sentences, for `nines trace` and Break it.
 #pragma once
 
 #include <functional>
@@ -25,7 +25,11 @@ struct TraceLine {
   bool is_effect_of_previous_event = false;  ///< shown indented in the trace
   Message sentence;  ///< durations and counts are `Message::Figure`s; empty: not shown to users
   std::string whole_service = {};  ///< if `subject` is a request class, the name of its service
+  bool is_routine = false;         ///< of a timer that `is_routine`
 };
+
+/// True for the timers that go on firing in a healthy system: those of its load and its backups.
+bool is_routine(const Timer& timer);
 
 /// Reports each event of a run to a listener. Copy the tracer together with the state of the run to
 /// resume from a checkpoint.

@@ -37,12 +37,10 @@ class ReplicationDrawing : public MainWindowTest {
     return item(host).box().contains(
         item(guest).box().translated(item(guest).pos() - item(host).pos()));
   }
-  PlaybackPanel& fail_after_a_minute(const QString& name) {
-    PlaybackPanel& panel = window().playback_panel();
-    EXPECT_TRUE(panel.begin_playback());
-    panel.seek(60.0);
-    panel.inject_failure(name);
-    return panel;
+  void fail_and_wait(const QString& name) {
+    EXPECT_TRUE(window().break_it().begin());
+    window().break_it().fail(name);
+    window().break_it().skip_to_end_of_effects();
   }
 };
 
@@ -70,24 +68,24 @@ TEST_F(ReplicationDrawing, FollowsAnEditOfTheLag) {
 
 TEST_F(ReplicationDrawing, TurnsTheArrowAtAFailoverAndCountsLostWritesOnTheOldPrimary) {
   document().set_text_from_editor(kAsynchronousPair);
-  PlaybackPanel& panel = window().playback_panel();
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(60.0);
+  BreakIt& panel = window().break_it();
+  ASSERT_TRUE(panel.begin());
+  const double start_s = panel.playback().now_s();
   EXPECT_EQ(arrow("db→db-2").mark().caption, "20 writes behind");
   const Polyline before = arrow("db→db-2").stream_arrow().route;
-  panel.inject_failure("domain:rack");
+  panel.fail("domain:rack");
   EXPECT_EQ(item("db-1").mark().caption, "no power");
-  panel.seek(90.0);
+  panel.seek(start_s + 30);
   EXPECT_EQ(arrow("db→db-1").stream_arrow().route, Polyline(before.rbegin(), before.rend()));
   EXPECT_EQ(window().scene().edges().size(), 1U);
   EXPECT_EQ(item("db-2").role().text, "primary");
   EXPECT_EQ(item("db-1").role().text, "replica");
   EXPECT_NEAR(item("db-1").lost_writes(), 20.0, 0.01);
   EXPECT_EQ(item("db-2").lost_writes(), 0.0);
-  panel.seek(30.0);
+  panel.seek(start_s - 1);
   EXPECT_EQ(item("db-1").lost_writes(), 0.0);
-  panel.seek(90.0);
-  panel.end_playback();
+  panel.seek(start_s + 30);
+  panel.end();
   EXPECT_EQ(arrow("db→db-2").stream_arrow().route, before);
   EXPECT_EQ(item("db-1").role().text, "primary");
   EXPECT_EQ(item("db-1").lost_writes(), 0.0);
@@ -96,9 +94,9 @@ TEST_F(ReplicationDrawing, TurnsTheArrowAtAFailoverAndCountsLostWritesOnTheOldPr
 TEST_F(ReplicationDrawing, MovesThePodOfAFailedWorker) {
   window().open_library_topology("kubernetes-deployment");
   EXPECT_TRUE(is_inside("pod-1", "worker-1"));
-  fail_after_a_minute("worker-1").seek(900.0);
+  fail_and_wait("worker-1");
   EXPECT_TRUE(is_inside("pod-1", "worker-2") || is_inside("pod-1", "worker-3"));
-  window().playback_panel().end_playback();
+  window().break_it().end();
   EXPECT_TRUE(is_inside("pod-1", "worker-1"));
 }
 
@@ -109,7 +107,7 @@ TEST_F(ReplicationDrawing, MovesTheShardPrimariesOffAFailedBroker) {
                               &PaintedChip::kind);
   };
   EXPECT_EQ(primary_count(), 2);
-  fail_after_a_minute("broker-1").seek(120.0);
+  fail_and_wait("broker-1");
   EXPECT_EQ(primary_count(), 0);
 }
 
@@ -118,23 +116,6 @@ TEST_F(ReplicationDrawing, StreamsFollowAComponentThatIsMovedByHand) {
                                   "layout: {users: [0, -200], db-1: [0, 0], db-2: [300, 0]}\n");
   item("db-2").setPos(0, 300);
   EXPECT_EQ(arrow("db→db-2").stream_arrow().route.back(), (Point{0, 300 - kCardHeight / 2}));
-}
-
-TEST_F(ReplicationDrawing, WrapsLongLinesOfTheEventLog) {
-  window().open_library_topology("two-data-centres");
-  window().workspace().show_bottom_panel(BottomPanel::playback);
-  auto* const log = window().playback_panel().findChild<QListWidget*>("events");
-  log->setFixedWidth(200);
-  fail_after_a_minute("near-1").seek(120.0);
-  QTest::qWait(1);
-  ASSERT_GT(log->count(), 2);
-  for (int row = 0; row < log->count(); ++row) {
-    const QRect box = log->visualItemRect(log->item(row));
-    EXPECT_LE(box.width(), log->viewport()->width());
-    EXPECT_GE(
-        box.height(),
-        log->fontMetrics().boundingRect(box, Qt::TextWordWrap, log->item(row)->text()).height());
-  }
 }
 
 TEST_F(ReplicationDrawing, ReportShowsTheSameStreamsInBothLanguages) {

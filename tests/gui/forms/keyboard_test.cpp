@@ -90,7 +90,7 @@ TEST_F(Keyboard, FillsInTheShortPropertyFormOfAService) {
   EXPECT_EQ(yaml_value_at({"services", "shop", "workload", "reads"}), "400/s");
   EXPECT_EQ(yaml_value_at({"services", "shop", "workload", "writes"}), "20/s");
   EXPECT_EQ(yaml_value_at({"objectives", "availability"}), "99.99 %");
-  EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
+  EXPECT_FALSE(window().break_it().is_active());
   press(Qt::Key_Backtab, Qt::ShiftModifier);
   type("99.9 %");
   press(Qt::Key_Return);
@@ -269,7 +269,7 @@ TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
       ++calculations;
       type("99.95");
       EXPECT_EQ(panel.exercise_box().typed_answer(), "99.95") << to_utf8(path);
-      EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
+      EXPECT_FALSE(window().break_it().is_active());
     }
     panel.end_lesson();
   }
@@ -279,14 +279,14 @@ TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
 TEST_F(Keyboard, ShortcutsWithoutAModifierWorkOnlyInTheirOwnView) {
   window().canvas().setFocus();
   type(".,");
-  EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
+  EXPECT_FALSE(window().break_it().is_active());
   press(Qt::Key_F9);
   type(".");
-  const double stepped_s = window().playback_panel().playback()->now_s();
+  const double stepped_s = window().break_it().playback().now_s();
   EXPECT_GT(stepped_s, 0.0);
   press(Qt::Key_F6);
   type(".");
-  EXPECT_EQ(window().playback_panel().playback()->now_s(), stepped_s);
+  EXPECT_EQ(window().break_it().playback().now_s(), stepped_s);
   // Any other shortcut on a key that types or deletes text must be limited to one widget.
   for (const auto& [name, action] : window().actions()) {
     const QKeyCombination keys = action->shortcut()[0];

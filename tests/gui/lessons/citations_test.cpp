@@ -88,7 +88,8 @@ class LessonCitations : public MainWindowTest {
 
     if (!panel().step().answers.empty()) panel().select_answer(0);
     panel().findChild<QPushButton*>("deed")->click();
-    if (action == StepAction::inject_failures) window().playback_panel().pause();
+    while (panel().failure_stage() != LessonPanel::FailureStage::none)
+      panel().findChild<QPushButton*>("deed")->click();
     if (action == StepAction::simulate) {
       ResultsPage& results = window().results_page();
       EXPECT_TRUE(wait_for([&] {
@@ -114,6 +115,8 @@ TEST_F(LessonCitations, EverythingThatABundledLessonCitesIsVisibleAtItsStep) {
         SCOPED_TRACE(lesson.title + ": " + step.title);
         citation_count += citations_in(introduction + step.explanation).size();
         window().lessons().begin_lesson(path);
+        wait_until_idle();
+        while (panel().progress().step_index > s) panel().previous_step();
         while (panel().progress().step_index < s) panel().next_step();
         EXPECT_EQ(missing_citations(introduction), "");
         if (citations_in(step.explanation).empty()) continue;

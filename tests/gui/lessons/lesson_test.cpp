@@ -6,7 +6,6 @@
 #include "gui/style/formatting.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/paths.hpp"
-#include "tests/support/test_size.hpp"
 
 namespace nines::gui::test::lesson_test {
 namespace {
@@ -46,70 +45,27 @@ class LessonUi : public MainWindowTest {
                        .join("; ")
                        .replace(QChar(0x00A0), ' '));
   }
+  /// The lessons of 0.4.0 have more kinds of steps than today's.
+  void begin_earlier_edition(std::size_t index) {
+    window().lessons().begin_lesson(
+        to_qstring(earlier_edition_paths(bundled_lesson_paths("en")[index]).front()));
+  }
   QString text_of_widget(const char* name) {
     return window().findChild<QTextBrowser*>(name)->toPlainText();
   }
 };
 
-/// Picks the first answer to each quiz question. The step's computed result decides which is right.
-TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
-  const std::vector<std::vector<int>> correct_answers{{-1, 2, 0}, {1, 2},    {1, 1, 2},   {1, 2},
-                                                      {0, 1},     {1, 2, 1}, {1, 1},      {1, 0, 2},
-                                                      {2, 2},     {1, 1},    {2, 1, 2, 2}};
-  MainWindow& w = window();
-
-  LessonPanel& panel = w.lesson_panel();
-  const std::vector<QString> paths = lesson_paths_for_ui_language();
-  for (std::size_t l = 0; l < correct_answers.size(); ++l) {
-    const bool is_slow = l == 7 || l == 9;  // these two take as long as all other lessons together
-    if (nines::test::quick_or_long(is_slow, false)) continue;
-    w.lessons().begin_lesson(paths[l]);
-    ASSERT_TRUE(panel.is_active()) << paths[l].toStdString();
-    EXPECT_TRUE(w.workspace().panels.is_presenting);
-    ASSERT_EQ(panel.lesson().steps.size(), correct_answers[l].size());
-    for (std::size_t s = 0; s < correct_answers[l].size(); ++s) {
-      const LessonStep step = panel.step();
-      const std::string step_title = step.title;
-      auto* next = panel.findChild<QPushButton*>("next");
-      auto* action_button = panel.findChild<QPushButton*>("deed");
-      if (!step.answers.empty()) {
-        EXPECT_FALSE(action_button->isEnabled())
-            << step_title << ": the action is enabled before an answer is chosen";
-        panel.select_answer(0);
-      }
-      if (step.action != StepAction::none) action_button->click();
-      // Pausing skips the rest of the playback.
-      if (step.action == StepAction::inject_failures) w.playback_panel().pause();
-      ASSERT_TRUE(wait_for([&] { return next->isEnabled(); })) << step_title;
-      // Take the last radio buttons: those of the previous step may not have been deleted yet.
-      const auto answer_buttons =
-          panel.findChildren<QRadioButton*>().last(static_cast<qsizetype>(step.answers.size()));
-      for (int i = 0; i < answer_buttons.size(); ++i) {
-        EXPECT_EQ(answer_buttons[i]->text().startsWith(QStringLiteral("✓")),
-                  i == correct_answers[l][s])
-            << step_title;
-      }
-      const QString text = panel.findChild<QTextBrowser*>("lesson")->toPlainText();
-      EXPECT_FALSE(text.contains('{')) << text.toStdString();
-      next->click();
-    }
-    press("close-lesson");
-    EXPECT_FALSE(panel.is_active());
-    EXPECT_FALSE(w.workspace().panels.is_presenting);
-  }
-}
-
 TEST_F(LessonUi, FailoverDemonstrationCanBeReplayed) {
   MainWindow& w = window();
   w.lessons().begin_lesson(lesson_paths_for_ui_language()[3]);
   LessonPanel& panel = w.lesson_panel();
-  panel.select_answer(1);
-  auto* action_button = panel.findChild<QPushButton*>("deed");
+  panel.select_answer(2);
+  press("deed");
+  panel.set_failure_stage(LessonPanel::FailureStage::awaits_button);  // as after a long wait
   for (int replay = 0; replay < 2; ++replay) {
-    action_button->click();
-    EXPECT_FALSE(action_button->isEnabled());
-    w.playback_panel().pause();  // skips the rest of the playback
-    ASSERT_TRUE(wait_for([&] { return action_button->isEnabled(); }));
+    press("deed");
+    EXPECT_FALSE(panel.findChild<QPushButton*>("next")->isEnabled());
+    while (panel.failure_stage() == LessonPanel::FailureStage::playing) w.break_it().advance(0.1);
     EXPECT_EQ(panel.findChild<QLabel*>("verdict")->text(), "Correct.");
   }
 }
@@ -138,7 +94,7 @@ TEST_F(LessonUi, EndingALessonRestoresThePreviouslyOpenDocument) {
 TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   MainWindow& w = window();
   w.resize(1366, 744);
-  w.lessons().begin_lesson(lesson_paths_for_ui_language()[13]);
+  begin_earlier_edition(13);
   auto* answer_field = w.findChild<QLineEdit*>("figure");
   answer_field->setText("3 h");
   press("check");
@@ -149,7 +105,6 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   press("check");
   press("next");
   select_and_press("server-1", "exercise-twin");
-  press("check");
   EXPECT_EQ(exercise_goals_text(),
             "At least 99.9 % available; now 99.9446 %; Cost at most 15,000 EUR; now 14,000 EUR");
   press("next");
@@ -164,16 +119,13 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   EXPECT_EQ(w.scene().selected_names(), QStringList{"domain:site-1"});
   press("next");
   select_and_press("domain:site-1", "exercise-twin");
-  press("check");
   EXPECT_TRUE(exercise_goals_text().ends_with("Cost at most 22,000 EUR; now 28,000 EUR"))
       << exercise_goals_text();
   press("previous");
   press("next");  // returning to the exercise restores the student's edits
   select_and_press("server-2", "exercise-delete");
-  EXPECT_EQ(exercise_goals_text(),
-            "At least 99.99 % available; No single point of failure; Cost at most 22,000 EUR");
+  EXPECT_TRUE(exercise_goals_text().ends_with("now 25,000 EUR")) << exercise_goals_text();
   select_and_press("server-4", "exercise-delete");
-  press("check");
   EXPECT_EQ(w.size(), QSize(1366, 744));
   press("next");
   w.findChild<QLineEdit*>("pupil")->setText("Kim <b>");
@@ -189,43 +141,22 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   EXPECT_EQ(submitted.student_name, "Kim <b>");
   EXPECT_TRUE(grade_attempt(lesson.steps[4], submitted.attempts[4], false).is_correct);
   EXPECT_TRUE(submitted.attempts[3].saw_solution);
-}
-
-TEST_F(LessonUi, SinglePointsOfFailureAreSelectedAndFixedWithTheMouse) {
-  MainWindow& w = window();
-  w.lessons().begin_lesson(lesson_paths_for_ui_language()[12]);
-  for (int step = 1; step < 4; ++step) w.lesson_panel().next_step();
+  press("close-lesson");
+  ASSERT_TRUE(w.open(path_in_home("kim.yaml")));
   wait_until_idle();
-  const auto click = [&](QPointF at, Qt::KeyboardModifiers keys) {
-    QTest::mouseClick(w.canvas().viewport(), Qt::LeftButton, keys, w.canvas().mapFromScene(at));
-  };
-  const auto rack = [&](const char* name) { return w.scene().area_items().at(name)->box(); };
-  click(component_position("files-1"), {});
-  click(rack("domain:rack-2").topLeft() + QPointF(30, 16), Qt::ControlModifier);
-  press("check");
-  EXPECT_EQ(exercise_goals_text(), "Select all single points of failure: rack-2 and files-1");
-  press("next");
-  for (const auto& [element, to] :
-       {std::pair("web-2", "domain:rack-2"), std::pair("db-1", "domain:rack-1")}) {
-    drag_on_canvas(component_position(element),
-                   {rack(to).center().x(), component_position(element).y()});
-  }
-  press("check");
-  EXPECT_TRUE(w.lesson_panel().progress().current_grade().value_or(Grade{}).is_correct)
-      << exercise_goals_text();
+  EXPECT_EQ(w.lesson_panel().progress().step_index, 4U);
 }
 
-TEST_F(LessonUi, KeepsTheFirstAnswerAndPromptsBeforeDiscardingExercises) {
+TEST_F(LessonUi, KeepsTheFirstAnswerAndPromptsIfItCannotBeRemembered) {
   MainWindow& w = window();
+  write_file_bytes(path_in_home("lessons"), "");  // takes the place of the folder
   w.lessons().begin_lesson(lesson_paths_for_ui_language()[12]);
   w.lesson_panel().select_answer(0);
-  w.findChild<QPushButton*>("deed")->click();
+  press("deed");
   w.lesson_panel().next_step();
   w.lesson_panel().previous_step();
   w.lesson_panel().select_answer(1);
   EXPECT_EQ(w.lesson_panel().progress().current_attempt().answer_index, 0U);
-  w.lesson_panel().next_step();
-  press("check");
   QTimer::singleShot(0, [&] { w.findChild<QDialog*>()->reject(); });
   press("end-lesson");
   EXPECT_TRUE(w.lesson_panel().is_active());

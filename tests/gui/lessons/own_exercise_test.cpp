@@ -42,6 +42,13 @@ class OwnExercise : public UserInputTest {
   void double_the_server() {
     drag_on_canvas(component_position("web-1"), component_position("web-1"));
     click("exercise-twin");
+    wait_until_idle();
+  }
+  /// Returns the share of the requests that then fail.
+  double break_the_server() {
+    drag_on_canvas(component_position("web-1"), component_position("web-1"));
+    click("deed");
+    return window().break_it().period().failed_share;
   }
   void hand_in(const QString& name, const QString& file) {
     click("next");
@@ -62,11 +69,14 @@ TEST_F(OwnExercise, GoesFromTheTeacherToTheStudentsAndBack) {
   click("save-exercise");
   EXPECT_TRUE(wait_for([&] { return contains_text(window(), "already meets these goals"); }));
   fill("Availability, at least", "99.9");
+  visible<QComboBox>("Failure to try").setCurrentText("web-1");
   click_and_choose_files("save-exercise", {"exercise.yaml"});
   ASSERT_TRUE(QDir(home_folder_).mkpath("answers"));
 
-  // Ann stops before her first check, and continues from the saved file.
+  // Ann stops after her fix, and continues from the saved file.
   ASSERT_TRUE(window().open(path_in_home("exercise.yaml")));
+  EXPECT_GT(break_the_server(), 0.0);
+  click("next");
   const QString text = visible<QTextBrowser>("lesson").toPlainText();
   EXPECT_TRUE(text.contains("Is *one* {server} enough?")) << to_utf8(text);
   EXPECT_TRUE(text.contains("web-1: 1000 USD")) << to_utf8(text);
@@ -76,14 +86,18 @@ TEST_F(OwnExercise, GoesFromTheTeacherToTheStudentsAndBack) {
   ASSERT_TRUE(window().open(path_in_home("draft.yaml")));
   wait_until_idle();
   EXPECT_TRUE(design_contains("web-2"));
-  click("check");
-  wait_until_idle();
+  click("next");
+  EXPECT_EQ(break_the_server(), 0.0);
   hand_in("Ann", "answers/ann.yaml");
 
-  // Bob spends too much.
+  // Bob, on a computer of his own, gives up.
+  QDir(path_in_home("lessons")).removeRecursively();
   ASSERT_TRUE(window().open(path_in_home("exercise.yaml")));
-  double_the_server();
-  double_the_server();
+  break_the_server();
+  click("next");
+  wait_until_idle();
+  click("next");
+  EXPECT_EQ(break_the_server(), 1.0);
   hand_in("=Bob", "answers/bob.yaml");
 
   write_file_bytes(path_in_home("answers/cut.yaml"), "nines-homework: 1\nlesson: [");

@@ -1,10 +1,9 @@
-// Tests that an audience can follow the GUI on a projector: text size, contrast, playback speed.
+// Tests that an audience can follow the GUI on a projector: text size and contrast.
 #include <cmath>
 
 #include <QTabBar>
 #include <QTextBrowser>
 
-#include "gui/playback/timeline.hpp"
 #include "gui/style/icons.hpp"
 #include "tests/gui/run_settings.hpp"
 #include "tests/gui/window.hpp"
@@ -38,38 +37,6 @@ TEST_F(ClassroomDisplay, LessonsUseLargeTextAndFitAProjector) {
   }
   w.lesson_panel().findChild<QPushButton*>("end-lesson")->click();
   EXPECT_EQ(QFontInfo(QApplication::font()).pixelSize(), default_font_px);
-}
-
-TEST_F(ClassroomDisplay, InjectingAFailureSwitchesToRealTimeAndZoomsTheTimeline) {
-  MainWindow& w = window();
-  w.open_library_topology("web-shop");
-  PlaybackPanel& panel = w.playback_panel();
-  w.workspace().show_bottom_panel(BottomPanel::playback);
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(90 * 86400.0);
-  panel.inject_failure("db-1");
-  EXPECT_EQ(panel.speed(), 1.0);
-  // The timeline zooms in on the failure. At a scale of 90 days, 20 s would be less than a pixel.
-  auto* timeline = panel.findChild<Timeline*>();
-  double seek_target_s = 0.0;
-  QObject::connect(timeline, &Timeline::seek_requested, timeline,
-                   [&](double to_s) { seek_target_s = to_s; });
-  QTest::mouseClick(timeline->viewport(), Qt::LeftButton, Qt::NoModifier,
-                    {timeline->viewport()->width() / 2, 30});
-  EXPECT_GT(seek_target_s, 90 * 86400.0 - 2.0);
-  EXPECT_LT(seek_target_s, 90 * 86400.0 + 3600.0);
-  // The "." and "," keys step forward and back even if another widget has the focus.
-  w.workspace().design.palette.setFocus();
-  const double before_s = panel.playback()->now_s();
-  QTest::keyClick(&w, Qt::Key_Period);
-  EXPECT_GT(panel.playback()->now_s(), before_s);
-  QTest::keyClick(&w, Qt::Key_Comma);
-  EXPECT_LE(panel.playback()->now_s(), before_s);
-  // Seeking to a time before the failure zooms the timeline out again.
-  panel.seek(10 * 86400.0);
-  QTest::mouseClick(timeline->viewport(), Qt::LeftButton, Qt::NoModifier,
-                    {timeline->viewport()->width() / 2, 30});
-  EXPECT_LT(seek_target_s, 80 * 86400.0);
 }
 
 TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {

@@ -293,19 +293,6 @@ TEST_F(DesignReview, SlidesFlagAStaleResultAndShowTheSimulatedTopology) {
   EXPECT_TRUE(w.results_page().snapshot().stale_reason.isEmpty());
 }
 
-TEST_F(DesignReview, PlaybackMarksASplitBrainGroupAsDown) {
-  MainWindow& w = window();
-  w.open_library_topology("split-brain");
-  ASSERT_TRUE(w.playback_panel().begin_playback());
-  const auto group = [&] { return w.scene().area_items().begin()->second->mark(); };
-  w.playback_panel().seek(60.0);
-  EXPECT_EQ(group().style, StatusMark::Style::normal);
-  w.playback_panel().inject_failure("trunk");
-  w.playback_panel().seek(600.0);
-  EXPECT_EQ(group().style, StatusMark::Style::down);
-  EXPECT_EQ(to_utf8(group().caption), "split brain: two active");
-}
-
 TEST_F(DesignReview, RestoredWindowFitsTheScreenAndKeepsTheSystemLanguage) {
   {
     MainWindow earlier(path_in_home("other"));

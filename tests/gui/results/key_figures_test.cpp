@@ -173,10 +173,10 @@ TEST_F(KeyFigures, AreFollowedByIncidentsThatPlayWithAClick) {
   simulate_text(database_pair_yaml("workload: {writes: 5/s}, objectives: {rto: 5s}", "100y"));
   EXPECT_TRUE(contains_text(page(), "active db-* crash"));
   click("play-incident");
-  const Playback* const playback = window().playback_panel().playback();
-  ASSERT_NE(playback, nullptr);
-  EXPECT_EQ(std::ranges::count(playback->view().components, ComponentStatus::failed), 1);
-  EXPECT_FALSE(playback->view().services.front().available);
+  ASSERT_TRUE(window().break_it().is_active());
+  window().break_it().step_forward();
+  EXPECT_EQ(std::ranges::count(window().break_it().view().components, ComponentStatus::failed), 1);
+  EXPECT_FALSE(window().break_it().period().is_available);
 }
 
 }  // namespace

@@ -21,7 +21,6 @@ namespace nines::gui::test::run_test {
 namespace {
 
 using SimulationRun = MainWindowTest;
-using InteractivePlayback = MainWindowTest;
 
 QPushButton* button(QWidget& parent, const char* name) {
   return parent.findChild<QPushButton*>(name);
@@ -205,121 +204,6 @@ services: {app: {from: users, through: [g]}}
   // Unavailability = MTTR / (MTTF + MTTR).
   EXPECT_TRUE(w.results_page().markov_solver_note().contains(
       "Unavailability\n" + QString::number(6.0 / (30 * 24 + 6), 'g', 10)));
-}
-
-TEST_F(InteractivePlayback, SteppingBackThroughAFailoverRestoresEachState) {
-  MainWindow& w = window();
-  w.open_library_topology("web-shop-two-racks");
-  PlaybackPanel& panel = w.playback_panel();
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(3600.0);
-  panel.inject_failure("db-1");
-  const State failed = panel.playback()->state();
-  const int lines = panel.event_list()->count();
-  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
-  std::vector<State> states{failed};
-  for (int i = 0; i < 4; ++i) {
-    panel.step_forward();
-    states.push_back(panel.playback()->state());
-  }
-  EXPECT_GT(panel.event_list()->count(), lines);
-  for (int i = 4; i-- > 0;) {
-    panel.step_back();
-    EXPECT_TRUE(panel.playback()->state() == states[static_cast<std::size_t>(i)]) << i;
-  }
-  EXPECT_EQ(panel.event_list()->count(), lines);
-  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
-}
-
-TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
-  MainWindow& w = window();
-  w.open_library_topology("web-shop-two-racks");
-  PlaybackPanel& panel = w.playback_panel();
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(60.0);
-  EXPECT_EQ(w.scene().find_component_item("db-1")->role().text, "primary");
-  // Fail the primary from its context menu.
-  QMenu* menu = panel.make_context_menu("db-1");
-  QAction* fail = nullptr;
-  for (QAction* action : menu->actions()) {
-    if (action->text().startsWith("Fail until manually repaired")) fail = action;
-  }
-  ASSERT_NE(fail, nullptr);
-  fail->trigger();
-  menu->close();
-  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
-  panel.set_speed(10.0);
-  panel.play();
-  ASSERT_TRUE(
-      wait_for([&] { return w.scene().find_component_item("db-2")->role().text == "primary"; }));
-  panel.pause();
-  bool failover_listed = false;
-  for (int i = 0; i < panel.event_list()->count(); ++i) {
-    failover_listed = failover_listed ||
-                      panel.event_list()->item(i)->text().contains("db-2 becomes active in db");
-  }
-  EXPECT_TRUE(failover_listed);
-  panel.repair("db-1");
-  EXPECT_NE(w.scene().find_component_item("db-1")->mark().caption, "failed");
-  // The canvas is read-only until playback ends.
-  EXPECT_TRUE(w.canvas().is_read_only());
-  panel.end_playback();
-  EXPECT_FALSE(w.canvas().is_read_only());
-  EXPECT_EQ(w.scene().find_component_item("db-1")->mark(), StatusMark{});
-}
-
-TEST_F(InteractivePlayback, ShowsEachFailoverStageOfAScenarioForAtLeastASecond) {
-  MainWindow& w = window();
-  w.open_library_topology("checks-patient");
-  PlaybackPanel& panel = w.playback_panel();
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(60.0);
-  // Maps each simulated event time to the wall-clock time at which the event list first showed it.
-  std::map<double, qint64> shown_ms;
-  QElapsedTimer time;
-  time.start();
-  QObject::connect(panel.event_list()->model(), &QAbstractItemModel::rowsInserted, &panel, [&] {
-    const int last = panel.event_list()->count() - 1;
-    shown_ms.emplace(panel.event_list()->item(last)->data(Qt::UserRole).toDouble(), time.elapsed());
-  });
-  bool finished = false;
-  QObject::connect(&panel, &PlaybackPanel::scenario_finished, &panel, [&] { finished = true; });
-  panel.play_injected_failures([&](Playback&) {
-    panel.seek(60.0);
-    panel.inject_failure("web-1");
-  });
-  // The group's caption on the canvas shows the failover stage and its remaining time.
-  const auto shows_countdown = [&] {
-    return w.scene().area_items().at("web")->mark().caption.contains("left");
-  };
-  EXPECT_TRUE(wait_for(shows_countdown));
-  EXPECT_EQ(w.scene().find_component_item("users")->mark().caption, "no response");
-  ASSERT_TRUE(wait_for([&] { return finished; }));
-  EXPECT_TRUE(w.scene().find_component_item("users")->mark().caption.isEmpty());
-  EXPECT_FALSE(panel.is_playing());
-  EXPECT_EQ(w.scene().find_component_item("web-2")->role().text, "active");
-  EXPECT_LT(panel.playback()->now_s(), 120.0) << "playback should stop when the failover ends";
-  ASSERT_GE(shown_ms.size(), 3u) << "failure, detection, failover";
-  for (auto at = std::next(shown_ms.begin()); at != shown_ms.end(); ++at) {
-    EXPECT_GE(at->second - std::prev(at)->second, 1000) << at->first;
-  }
-  panel.play();  // playback resumes in real time, slow enough to follow a failover
-  EXPECT_EQ(panel.speed(), 1.0);
-  QTest::qWait(300);
-  EXPECT_LT(panel.playback()->now_s(), 120.0);
-}
-
-TEST_F(InteractivePlayback, PartitioningTwoRacksMarksLinksAsDown) {
-  MainWindow& w = window();
-  w.open_library_topology("web-shop-two-racks");
-  PlaybackPanel& panel = w.playback_panel();
-  ASSERT_TRUE(panel.begin_playback());
-  panel.seek(60.0);
-  panel.partition_network("domain:rack-a", "domain:rack-b");
-  int cut_links = 0;
-  for (const auto& [name, edge] : w.scene().edges())
-    cut_links += edge->mark().style == StatusMark::Style::down ? 1 : 0;
-  EXPECT_GE(cut_links, 1);
 }
 
 /// Like the command line, the results page warns that the confidence interval is too narrow. The

@@ -7,6 +7,7 @@
 #include "studies/simulation/estimate/symmetric_shares.hpp"
 #include "studies/simulation/rare_events/estimates/combine.hpp"
 #include "studies/simulation/run/run_campaign.hpp"
+#include "studies/teaching/lesson/submissions.hpp"
 #include "tests/support/program.hpp"
 #include "topologies/loading/load.hpp"
 
@@ -79,12 +80,30 @@ TEST_F(Lessons, StepCanInjectFailuresIntoDomainsLinksGroupsAndComponents) {
         "fail: web-*", "fail: 'web-[1..2]'", "fail: [web-1, cable.web-2], apart: 1h"})
     EXPECT_TRUE(std::isinf(outage_s(keys))) << keys;
   const LessonStep staggered = parse_step("fail: [web-1, web-2], apart: 5s");
-  Playback playback(*staggered.design->topology, 1, 0, kYear_s);
-  ASSERT_TRUE(inject_step_failures(staggered, playback));
-  playback.seek(kFirstFailureTime_s + 4.9);
-  EXPECT_TRUE(playback.view().services[0].available);
-  playback.seek(kFirstFailureTime_s + 5.0);
-  EXPECT_FALSE(playback.view().services[0].available);
+  const auto playback = play_script(*staggered.design->topology, staggered.failure);
+  EXPECT_TRUE(playback->history(0).at(staggered.failure.start_s + 4.9).is_available);
+  EXPECT_FALSE(playback->history(0).at(staggered.failure.start_s + 5.0).is_available);
+}
+
+TEST_F(Lessons, OfferedFixIsJudgedInTheEarlierFailureWhichThenStrikesAgain) {
+  const Lesson lesson = read_lesson(write_lesson(R"(- {title: Break, fail: [web-1, web-2]}
+- title: Fix
+  design:
+    when_broken: {outage: 1s}
+    choices:
+      - {text: Faster, set: {types.server.failures.any.mttr: 1h}}
+      - {text: More, set: {components.web-3: {kind: node, type: server}}, right: true}
+- {title: Again, again: true}
+)"));
+  const LessonStep& fix = lesson.steps[2];
+  for (std::size_t i = 0; i < 2; ++i) {
+    const Grade grade =
+        grade_attempt(fix, {.design_yaml = fix.fixes[i].design->yaml}, kNotCancelled);
+    EXPECT_EQ(grade.chosen_fix, i);
+    EXPECT_EQ(grade.is_correct, i == 1);
+  }
+  EXPECT_EQ(lesson.steps[3].failure, lesson.steps[1].failure);
+  EXPECT_EQ(compute_step_result(lesson.steps[3], kNotCancelled).metrics.at("outage"), 0.0);
 }
 
 TEST_F(Lessons, StepIsNotGradedIfNoFailureWasInjected) {
@@ -123,8 +142,12 @@ TEST_F(Lessons, InvalidStepsGetHelpfulErrors) {
             R"(write "no, not at all")"},
            {"points: true, question: q, answers: [{text: a, point: swich}]",
             "did you mean 'switch'?"},
+           {"design: {most_points: 0, choices: [{text: a, set: {web.need: 1}, right: true}, "
+            "{text: b, set: {web.need: 2}, right: true}]}",
+            "only one choice can be the solution"},
            {"hints: [a]", "the step is not an exercise"},
-           {"design: {most_parts: 3}", "needs an 'availability' or 'most_points' goal"},
+           {"design: {most_parts: 3}",
+            "needs an 'availability', 'most_points' or 'when_broken' goal"},
            {"design: {most_points: 0, budget: 9 USD}", "write 9 EUR"},
            {"design: {most_points: 0, may_change: mtttr}", "did you mean 'mttr'?"}}) {
     const std::string errors = step_errors(keys);
@@ -314,14 +337,17 @@ TEST_F(Lessons, TypedAnswersAcceptCommonFormats) {
     return grade_attempt(parse_step(keys), {.entered_answer_text = typed}, kNotCancelled)
         .is_correct;
   };
-  for (const char* typed : {"99.88 %", "99,880%", "99.88", "0.9988"})
+  for (const char* typed : {"99.88 %", "99,880%", "99.88", "0.9988", "about 99.88 percent",
+                            "A = 99.88%", "It is 99.88 % available.", "약 99.88퍼센트"})
     EXPECT_TRUE(is_accepted("calculate: availability", typed)) << typed;
   for (const char* typed : {"99.9 %", "", "%", "99.88 h"})
     EXPECT_FALSE(is_accepted("calculate: availability", typed)) << typed;
-  for (const char* typed :
-       {"10.5h", "10,5 hours", "0,438 d", "10 h 30 min", "10시간 30분", "37,800 s"})
+  for (const char* typed : {"10.5h", "10,5 hours", "0,438 d", "10 h 30 min", "10시간 30분",
+                            "37,800 s", "10.5 hours per year", "about 10.5 hours a year.",
+                            "10.5 h/yr", "10h30m", "ten hours and 30 minutes",
+                            "52.5 minutes a month", "연간 10.5시간", "1년에 약 10시간 30분"})
     EXPECT_TRUE(is_accepted("calculate: downtime", typed)) << typed;
-  for (const char* typed : {"10.5", "11 h", "10 apples"})
+  for (const char* typed : {"10.5", "11 h", "10 apples", "10.5 hours per month", "per year"})
     EXPECT_FALSE(is_accepted("calculate: downtime", typed)) << typed;
 }
 
@@ -410,9 +436,10 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
     };
     return std::tuple(s.action, s.design->yaml,
                       s.comparison_or_solution_design ? s.comparison_or_solution_design->yaml : "",
-                      s.components_to_fail_or_find, s.grading_metric, join(s.answers, ";", bounds),
-                      s.hints.size(), s.goals.min_availability, s.goals.max_components,
-                      s.goals.max_spofs, s.goals.budget, s.shown_result_blocks);
+                      s.components_to_find, s.failure, s.goals.failure_limits, s.fixes.size(),
+                      s.grading_metric, join(s.answers, ";", bounds), s.hints.size(),
+                      s.goals.min_availability, s.goals.max_components, s.goals.max_spofs,
+                      s.goals.budget, s.shown_result_blocks);
   };
   ASSERT_EQ(bundled_lesson_paths("en").size(), bundled_lesson_paths("ko").size());
   for (const std::string& path : bundled_lesson_paths("en")) {
@@ -431,11 +458,58 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
   }
 }
 
-TEST_F(Lessons, BundledExercisesAreSolvable) {
-  for (const char* number : {"12", "13", "14"}) {
-    const CommandResult checked = run_nines_cli(std::string("lesson check ") + number);
+TEST_F(Lessons, BundledLessonsAreSolvableAndEachBreaksFixesAndBreaksAgain) {
+  for (const std::string& path : bundled_lesson_paths("en")) {
+    const CommandResult checked = run_nines_cli("lesson check " + path);
     EXPECT_EQ(checked.exit_code, 0) << checked.stdout_text << checked.stderr_text;
-    EXPECT_EQ(checked.stdout_text.find("simulated"), std::string::npos) << checked.stdout_text;
+    const std::vector<LessonStep> steps = read_lesson(path).steps;
+    const auto fix = std::ranges::find(steps, StepAction::design_exercise, &LessonStep::action);
+    EXPECT_TRUE(steps.front().is_scored()) << path;
+    EXPECT_TRUE(fix != steps.end() && std::prev(fix)->action == StepAction::inject_failures)
+        << path;
+    EXPECT_TRUE(steps.back().design_before_fix) << path;
+  }
+}
+
+/// The window cancels the grading of a design at each edit, and discards any grade or error.
+TEST_F(Lessons, GradingCanBeCancelled) {
+  for (const std::string& path : bundled_lesson_paths("en")) {
+    for (const LessonStep& step : read_lesson(path).steps) {
+      try {
+        EXPECT_FALSE(grade_attempt(step, {.design_yaml = step.design->yaml}, true).rule_violation);
+      } catch (const std::exception& error) {
+        EXPECT_HAS(error.what(), "interrupted") << path << ": " << step.title;
+      }
+    }
+  }
+}
+
+TEST_F(Lessons, HomeworkIsGradedAgainstTheEditionForWhichItWasWritten) {
+  for (const std::string& path : bundled_lesson_paths("en")) {
+    for (const std::string& earlier_path : earlier_edition_paths(path)) {
+      const Lesson earlier = read_lesson(earlier_path);
+      const HomeworkSubmission kim{"Kim", std::vector<StudentStepAttempt>(earlier.steps.size())};
+      const std::string file = write_file("kim.yaml", format_homework(earlier, kim));
+      const GradedSubmission graded =
+          SubmissionGrader(read_lesson(path), kNotCancelled).grade_homework(file);
+      EXPECT_EQ(graded.lesson->path, earlier_path);
+    }
+    EXPECT_FALSE(earlier_edition_paths(path).empty()) << path;
+  }
+}
+
+/// The answers are those that 0.4.0 counted as correct; -1: the step has no question.
+TEST_F(Lessons, EarlierEditionsKeepTheirCorrectAnswers) {
+  const std::vector<std::vector<int>> correct_answers{{-1, 2, 0}, {1, 2},    {1, 1, 2},   {1, 2},
+                                                      {0, 1},     {1, 2, 1}, {1, 1},      {1, 0, 2},
+                                                      {2, 2},     {1, 1},    {2, 1, 2, 2}};
+  for (const auto& [path, answers] : std::views::zip(bundled_lesson_paths("en"), correct_answers)) {
+    const Lesson lesson = read_lesson(earlier_edition_paths(path).front());
+    ASSERT_EQ(lesson.steps.size(), answers.size()) << path;
+    for (const auto& [step, answer] : std::views::zip(lesson.steps, answers)) {
+      const auto correct = first_correct_answer(step, compute_step_result(step, kNotCancelled));
+      EXPECT_EQ(correct ? static_cast<int>(*correct) : -1, answer) << path << ": " << step.title;
+    }
   }
 }
 

@@ -1,7 +1,9 @@
 // Tests playback: it reproduces a simulated run, steps in both directions, and injects failures.
 #include <gtest/gtest.h>
 
-#include "studies/teaching/playback/playback.hpp"
+#include "studies/simulation/estimate/period.hpp"
+#include "studies/simulation/run/simulate.hpp"
+#include "studies/teaching/playback/incident_replay.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::playback_test {
@@ -22,6 +24,10 @@ std::size_t component_index(const Topology& topology, const std::string& name) {
   }
   ADD_FAILURE() << "no component is called " << name;
   return 0;
+}
+
+bool is_available(const Playback& playback) {
+  return playback.history(0).at(playback.now_s()).is_available;
 }
 
 struct TraceEntry {
@@ -103,9 +109,9 @@ TEST(Playback, ShowsDetectionAndFailoverAfterAnInjectedFailure) {
   playback.seek(3600.0);
   ASSERT_TRUE(playback.fail_component(component_index(topology, "a")));
   EXPECT_EQ(playback.view().components[component_index(topology, "a")], ComponentStatus::failed);
-  EXPECT_FALSE(playback.view().services[0].available);
+  EXPECT_FALSE(is_available(playback));
   EXPECT_FALSE(playback.view().groups[0].members[1].is_serving);
-  while (!playback.view().services[0].available) ASSERT_TRUE(playback.step());
+  while (!is_available(playback)) ASSERT_TRUE(playback.step());
   EXPECT_TRUE(playback.view().groups[0].members[1].is_serving);
   EXPECT_GT(playback.now_s(), 3600.0 + 10.0);
   EXPECT_LT(playback.now_s(), 3600.0 + 10.0 + 4.0);
@@ -121,11 +127,9 @@ TEST(Playback, LookingAheadDoesNotChangeTheState) {
   playback.seek(3600.0);
   ASSERT_TRUE(playback.fail_component(component_index(topology, "a")));
   const State before = playback.state();
-  EXPECT_EQ(playback.next_notable_event_s(3601.0), std::nullopt);
-  const std::optional<double> next_s = playback.next_notable_event_s(7200.0);
+  const std::optional<double> next_s = playback.forecast().next_event_s;
   ASSERT_TRUE(next_s);
   EXPECT_EQ(playback.now_s(), 3600.0);
-  EXPECT_EQ(playback.furthest_played_time_s(), 3600.0);
   EXPECT_TRUE(playback.state() == before);
   while (playback.now_s() <= 3600.0) ASSERT_TRUE(playback.step_to_notable_event());
   EXPECT_EQ(playback.now_s(), *next_s);
@@ -162,7 +166,6 @@ TEST(Playback, InjectingAnEarlierFailureDiscardsLaterInjections) {
   const State state_at_2000_s = playback.state();
   playback.seek(500.0);
   EXPECT_EQ(playback.view().components[a], ComponentStatus::up);
-  EXPECT_EQ(playback.furthest_played_time_s() >= 1000.0, true);
   playback.seek(2000.0);
   EXPECT_TRUE(playback.state() == state_at_2000_s);
   playback.seek(500.0);
@@ -239,33 +242,55 @@ TEST(Playback, TraceTimesFailoverFromLatestFailureAndOmitsUnusedFencing) {
     EXPECT_NE(line.sentence.pattern(), "{} is switched off by {}");
 }
 
-TEST(Playback, TrafficTakesTheRemainingPath) {
+TEST(Playback, RequestsFailAtTheServerUntilItsFailureIsDetected) {
   const Topology topology = test::topology_from_yaml(R"(
 nines: 1
-components:
-  users: {kind: client}
-  s1: {kind: switch}
-  s2: {kind: switch}
-  web: {kind: node}
-links:
-  u1: {between: [users, s1]}
-  u2: {between: [users, s2]}
-  w1: {between: [s1, web]}
-  w2: {between: [s2, web]}
-groups: {g: {policy: active_active, members: [web]}}
-services: {app: {from: users, through: [g], workload: {reads: 8/s}}}
+components: {users: {kind: client}, "web-[1..4]": {kind: node}}
+groups:
+  web: {policy: active_active, members: web-*, detection: {health_check: {interval: 2s}}}
+services: {app: {from: users, through: [web], workload: {reads: 8/s}}}
 )");
-  Playback playback(topology, 1, 0, kDay_s);
-  const auto traffic_on = [&](const char* link) {
-    return playback.view().link_requests_per_s[component_index(topology, link)];
+  Playback playback(topology, 1, 0, kDay_s, RandomFailures::off);
+  const auto part = [&](const char* name) {
+    return playback.traffic(0).parts[component_index(topology, name)];
   };
-  EXPECT_EQ(traffic_on("u1") + traffic_on("u2"), 8.0);
-  ASSERT_TRUE(playback.fail_component(component_index(topology, "w1")));
-  EXPECT_EQ(traffic_on("u1"), 0.0);
-  EXPECT_EQ(traffic_on("w2"), 8.0);
-  ASSERT_TRUE(playback.fail_component(component_index(topology, "w2")));
-  EXPECT_EQ(traffic_on("w2"), 0.0);
-  EXPECT_FALSE(playback.view().services[0].available);
+  ASSERT_TRUE(playback.inject({Cause::Kind::component, "web-1"}));
+  EXPECT_EQ(playback.history(0).at(0.0).phase, DowntimePhase::detection);
+  EXPECT_DOUBLE_EQ(part("web-1").failed, 0.25);
+  EXPECT_DOUBLE_EQ(part("web-2").received, 0.25);
+  playback.settle();
+  EXPECT_EQ(part("web-1").received, 0.0);
+  EXPECT_DOUBLE_EQ(part("web-2").received, 1.0 / 3.0);
+  EXPECT_EQ(part("web-2").failed, 0.0);
+}
+
+/// The backup at midnight and the injection happen in the same instant.
+TEST(Playback, InjectionAtTheTimeOfAnEventIsKept) {
+  Playback playback(load_library_topology("backup-never-tried"), 1, 0, kYear_s,
+                    RandomFailures::off);
+  playback.seek(kDay_s);
+  ASSERT_TRUE(playback.inject({Cause::Kind::event, "domain:cluster", "removal"}));
+  playback.seek(0.0);
+  playback.settle();
+  EXPECT_GT(playback.history(0).harm_between(0.0, playback.now_s()).outage_s, 3600.0);
+}
+
+TEST(Playback, SLOW_PlaysEveryIncidentOfEveryExample) {
+  std::size_t played_count = 0;
+  for (const std::string& name : library_topology_names()) {
+    const LazilyCompiledTopologyPtr topology =
+        load_topology_file(library_topology_path(name)).topology;
+    const CampaignResult result = simulate(*topology, default_campaign(*topology));
+    for (const ServiceEstimates& service : result.estimates.services) {
+      for (const Incident& incident : service.incidents.value_or(IncidentTable{}).rows) {
+        Playback playback(*topology, 1, 0, Playback::kUsualHorizon_s, RandomFailures::off);
+        EXPECT_TRUE(start_incident(incident, playback))
+            << name << ": " << incident.events.front().cause.subject;
+        ++played_count;
+      }
+    }
+  }
+  EXPECT_GT(played_count, 100U);
 }
 
 TEST(Playback, ShowsTheReplicationBacklog) {
