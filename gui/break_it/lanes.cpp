@@ -139,9 +139,10 @@ class LaneBuilder {
       const PathTree intact = shortest_paths_from(source, false);
       for (const auto& [target, target_share] : hop.to) {
         // A target that other sources reach gets its requests from them.
-        if (working[target] || traffic_.parts[target].failed > 0)
+        if (working[target] || traffic_.parts[target].failed > 0) {
           follow_cables(working[target] ? working : intact, source, target,
                         share * target_share / total);
+        }
       }
     }
     if (direct.empty()) return;

@@ -201,10 +201,11 @@ StatusMark group_mark(const BreakIt& run, std::size_t g) {
   // Show nothing for failure detection that never ends: no member is left to detect the failure.
   if (group.recovery_phase != DowntimePhase::none && (end_s || !is_detecting)) {
     const QString label = translate_message(label_of(group.recovery_phase));
-    return {is_detecting ? StatusMark::Style::warning : StatusMark::Style::failing_over,
-            end_s ? Marks::tr("%1, %2 left")
-                        .arg(label, format_duration(std::ceil(*end_s - run.view().t_s)))
-                  : label};
+    return {
+        is_detecting ? StatusMark::Style::warning : StatusMark::Style::failing_over,
+        end_s ? Marks::tr("%1, %2 left")
+                    .arg(label, format_duration(std::max(1.0, std::round(*end_s - run.view().t_s))))
+              : label};
   }
   if (group.has_lost_all_data) return {StatusMark::Style::down, Marks::tr("all data lost")};
   if (group.queued_writes >= 0.5) {

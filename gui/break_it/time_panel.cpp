@@ -49,9 +49,10 @@ TimePanel::TimePanel(BreakIt& run) : run_(run) {
     random_failures_box_->setToolTip(tr("Starts again, with parts that also fail by themselves"));
     speed_box_->setAccessibleName(tr("Speed"));
     speed_box_->setItemText(0, tr("Auto speed"));
-    for (int i = 0; const double speed : kFixedSpeeds)
+    for (int i = 0; const double speed : kFixedSpeeds) {
       speed_box_->setItemText(
           ++i, speed == 1 ? tr("Real time") : tr("%1 per second").arg(format_duration(speed)));
+    }
     save_button_->setText(tr("Save…"));
     chart_before_fix_->set_title(tr("Before your fix"));
     chart_before_fix_->setAccessibleName(tr("Before your fix"));

@@ -114,10 +114,10 @@ class TrafficChart::Painter {
       box.setWidth(std::max(box.width(), 2.0));
       painter_.fillRect(box, color);
       box.setRight(std::exchange(free_until_x, box.left()));
+      QString length = format_duration(band.back().end_s - band.front().period.start_s);
+      if (&band.back() == &segments_.back()) length = tr("%1 so far").arg(length);
       const QString label =
-          lasts_until_repair(band.back())
-              ? tr("%1 until repaired").arg(name)
-              : name + " " + format_duration(band.back().end_s - band.front().period.start_s);
+          lasts_until_repair(band.back()) ? tr("%1 until repaired").arg(name) : name + " " + length;
       draw_text(box.adjusted(4, 0, 0, 0), width_of(label) + 4 <= box.width() ? label : name,
                 theme_.text, Qt::AlignLeft);
     }

@@ -145,9 +145,10 @@ void LessonFlow::play_failure() {
 
 void LessonFlow::show_run_before_fix() {
   const LessonStep& step = widgets_.lesson.step();
-  if (step.design_before_fix)
+  if (step.design_before_fix) {
     widgets_.time_panel.show_run_before_fix(
         *play_script(*step.design_before_fix->topology, step.failure));
+  }
 }
 
 /// The figures are those of the step's own failures, whatever the student has done since.

@@ -158,9 +158,10 @@ std::string LessonPanel::folded_steps_markdown() const {
                    : earlier.is_scored() ? to_qstring(texts.answer_text(attempt, *grade))
                                          : to_qstring(texts.result_text(grade->result));
     const bool is_wrong = grade && counts_towards_score(earlier, grade) && !grade->is_correct;
-    if (is_wrong && attempt.answer_index)
+    if (is_wrong && attempt.answer_index) {
       done = tr("You said “%1”. It is “%2”.")
                  .arg(done, to_qstring(texts.solution_text(grade->result)));
+    }
     markdown +=
         fmt::format("**{} {}**{}\n\n",
                     !grade     ? "–"

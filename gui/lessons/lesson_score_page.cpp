@@ -31,16 +31,16 @@ LessonScorePage::LessonScorePage() {
   QPushButton* const back_button = make_button(ButtonRole::normal, "back-to-lesson");
   QPushButton* const end_button = make_button(ButtonRole::link, "close-lesson");
   QPushButton* const next_button = make_button(ButtonRole::outline, "next-lesson");
-  auto* next_label = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
-  next_label->setWordWrap(true);
   auto* sidebar = new QVBoxLayout;
   sidebar->setSpacing(kSpacing);
-  for (QWidget* widget : std::initializer_list<QWidget*>{label, student_name_edit_, hand_in_button,
-                                                         save_button, print_button, status_label_})
+  for (QWidget* widget : std::initializer_list<QWidget*>{label, student_name_edit_, hand_in_button})
     sidebar->addWidget(widget);
+  auto* sheet_buttons = new QHBoxLayout;
+  for (QWidget* button : {save_button, print_button}) sheet_buttons->addWidget(button);
+  sidebar->addLayout(sheet_buttons);
+  sidebar->addWidget(status_label_);
   sidebar->addStretch();
-  for (QWidget* widget :
-       std::initializer_list<QWidget*>{next_label, next_button, back_button, end_button})
+  for (QWidget* widget : std::initializer_list<QWidget*>{next_button, back_button, end_button})
     sidebar->addWidget(widget);
   auto* layout = new QHBoxLayout(this);
   layout->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 2 * kSpacing);
@@ -57,9 +57,10 @@ LessonScorePage::LessonScorePage() {
     end_button->setText(tr("All lessons"));
     next_button->setText(tr("Next lesson"));
     next_button->setVisible(!next_lesson_path_.isEmpty());
-    next_label->setText(next_lesson_path_.isEmpty()
-                            ? QString()
-                            : to_qstring(read_lesson_metadata(to_utf8(next_lesson_path_)).title));
+    next_button->setToolTip(
+        next_lesson_path_.isEmpty()
+            ? QString()
+            : to_qstring(read_lesson_metadata(to_utf8(next_lesson_path_)).title));
     status_label_->setText(
         tr("Hand in saves your answers and designs to a file for your teacher."));
     update_score_sheet();

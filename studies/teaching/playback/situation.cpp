@@ -82,10 +82,7 @@ class SituationWriter {
       add(Message("Requests fail until that is done."));
     if (is_failing && (!has_phase || period_.phase == DowntimePhase::maintenance))
       add(explain_failed_requests());
-    if (!is_failing && !has_trouble_with_data) {
-      add(out_.sentences.empty() ? Message("Every request is served.")
-                                 : Message("Every request is still served."));
-    }
+    if (!is_failing && !has_trouble_with_data) add(Message("Every request is served."));
     const bool is_impaired = has_faults || has_phase || has_trouble_with_data;
     out_.tone = period_.failed_share == 1 || !period_.is_available ? TraceLine::Tone::bad
                 : is_failing || has_trouble_with_data              ? TraceLine::Tone::warning
@@ -138,7 +135,9 @@ class SituationWriter {
 
   /// Returns false if there is none.
   bool add_trouble_with_data() {
-    for (const auto& [group, state] : std::views::zip(topology_.groups, view_.groups)) {
+    for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
+      const TopologyGroup& group = topology_.groups[g];
+      const Playback::GroupView& state = view_.groups[g];
       if (state.has_lost_all_data) {
         out_.headline = Message("{} has lost its data", service_.name);
         add(Message("{} has lost all its data for good, because no backup was left.",

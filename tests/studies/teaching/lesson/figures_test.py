@@ -15,9 +15,11 @@ import yaml
 
 ROOT = Path(__file__).resolve().parents[4]
 NINES = sys.argv.pop(1)
-UNITS = {"ms": "ms", "second": "s", "minute": "min", "hour": "h", "day": "d", "year": "y", "%": " %", "EUR": " EUR"}
+UNITS = {"ms": "ms", "second": "s", "minute": "min", "hour": "h", "day": "d", "year": "y",
+         "%": " %", "EUR": " EUR"}
 FIGURE = re.compile(rf"(?<![\w.-])(\d+(?:[.,]\d+)*)(?:\s({'|'.join(UNITS)}))?")
 FORMULA = re.compile(r"([\d(][\d .×/+−()²³]*) = \*\*\{availability\}")
+OPERATORS = str.maketrans({"×": "*", "−": "-", "²": "**2", "³": "**3"})
 # By lesson and figure: the input from which the figure follows, if it is not written there.
 SOURCES = {
     ("8-canary", "10"): "web-[1..10]",
@@ -42,7 +44,8 @@ def prose_of(step):
     """Leaves out the answers to a question, most of which are wrong on purpose."""
     choices = step.get("design", {}).get("choices", [])
     texts = [step.get(key, "") for key in ("text", "question", "explanation")]
-    return " ".join(" ".join([*texts, *step.get("hints", []), *(c["text"] for c in choices)]).split())
+    texts += [*step.get("hints", []), *(choice["text"] for choice in choices)]
+    return " ".join(" ".join(texts).split())
 
 
 def inputs_of(step):
@@ -74,21 +77,22 @@ class LessonFigures(unittest.TestCase):
         for path in lessons("en"):
             for step, design in steps_with_designs(path):
                 for formula in FORMULA.findall(prose_of(step)):
-                    value = eval(formula.translate({ord("×"): "*", ord("−"): "-", ord("²"): "**2", ord("³"): "**3"}))
-                    solved = json.loads(subprocess.check_output([NINES, "solve", design, "--json"]))
-                    (service,) = solved["services"].values()
-                    self.assertAlmostEqual(value, 1 - service["unavailability"]["value"], 9, formula)
+                    value = eval(formula.translate(OPERATORS))
+                    output = subprocess.check_output([NINES, "solve", design, "--json"])
+                    (service,) = json.loads(output)["services"].values()
+                    exact = 1 - service["unavailability"]["value"]
+                    self.assertAlmostEqual(value, exact, 9, formula)
                     formula_count += 1
         self.assertGreaterEqual(formula_count, 5)
 
     def test_korean_has_no_other_figures(self):
         def numbers(path):
             prose = " ".join(prose_of(step) for step, _ in steps_with_designs(path))
-            return set(re.findall(r"(?<![a-z.-])\d+(?:[.,]\d+)*", prose))
+            # Korean writes "a year" and "two servers" with digits.
+            return set(re.findall(r"(?<![a-z.-])\d+(?:[.,]\d+)*", prose)) - {"1", "2", "3"}
 
         for english, korean in zip(lessons("en"), lessons("ko"), strict=True):
-            # Korean writes "a year" and "two servers" with digits.
-            self.assertEqual(numbers(korean) - {"1", "2", "3"}, numbers(english) - {"1", "2", "3"}, korean.name)
+            self.assertEqual(numbers(korean), numbers(english), korean.name)
 
 
 if __name__ == "__main__":

@@ -280,7 +280,10 @@ TEST(Playback, SLOW_PlaysEveryIncidentOfEveryExample) {
   for (const std::string& name : library_topology_names()) {
     const LazilyCompiledTopologyPtr topology =
         load_topology_file(library_topology_path(name)).topology;
-    const CampaignResult result = simulate(*topology, default_campaign(*topology));
+    Campaign campaign = default_campaign(*topology);
+    campaign.effort = Effort::standard;
+    campaign.checks_assumptions = true;
+    const CampaignResult result = simulate(*topology, campaign);
     for (const ServiceEstimates& service : result.estimates.services) {
       for (const Incident& incident : service.incidents.value_or(IncidentTable{}).rows) {
         Playback playback(*topology, 1, 0, Playback::kUsualHorizon_s, RandomFailures::off);
