@@ -57,6 +57,18 @@ Cause disruption_of(const IncidentEvent& event, IncidentRole role, const Topolog
              : event.cause;
 }
 
+/// An event such as "db-2/false alarm" strikes only an active member. Lets it strike the others
+/// until that member has the role.
+void move_role_until_possible(const Cause& cause, Playback& playback) {
+  const std::size_t slash = cause.detail.find('/');
+  if (cause.kind != Cause::Kind::event || slash == std::string::npos) return;
+  for (const TopologyComponent& other : playback.topology().components) {
+    if (playback.scheduled_start_s(cause) < kNever) return;
+    if (playback.inject({cause.kind, cause.subject, other.name + cause.detail.substr(slash)}))
+      playback.settle();
+  }
+}
+
 }  // namespace
 
 Cause bad_deployment(const std::string& name) {
@@ -92,6 +104,7 @@ bool start_incident(const Incident& incident, Playback& playback) {
   for (const IncidentEvent& event : incident.events) {
     if (!event.components.empty()) continue;
     const Cause cause = disruption_of(event, incident.role, playback.topology());
+    move_role_until_possible(cause, playback);
     // The load of the scheduled hour matters.
     const double start_s = playback.scheduled_start_s(cause);
     if (playback.injections().empty() && start_s < playback.horizon_s() / 2)

@@ -275,6 +275,16 @@ TEST(Playback, InjectionAtTheTimeOfAnEventIsKept) {
   EXPECT_GT(playback.history(0).harm_between(0.0, playback.now_s()).outage_s, 3600.0);
 }
 
+TEST(Playback, PlaysAFalseAlarmAboutTheStandbyOnceThatIsActive) {
+  Playback playback(load_library_topology("checks-hasty"), 1, 0, kYear_s, RandomFailures::off);
+  ASSERT_TRUE(
+      start_incident({.events = {{{Cause::Kind::event, "web", "web-2/false alarm"}}}}, playback));
+  const double start_s = playback.now_s();
+  playback.settle();
+  EXPECT_NEAR(playback.history(0).harm_between(start_s, playback.now_s()).outage_s, 10.0, 1e-6);
+  EXPECT_EQ(playback.view().groups[0].primary, 0U);
+}
+
 TEST(Playback, SLOW_PlaysEveryIncidentOfEveryExample) {
   std::size_t played_count = 0;
   for (const std::string& name : library_topology_names()) {
@@ -293,6 +303,7 @@ TEST(Playback, SLOW_PlaysEveryIncidentOfEveryExample) {
       }
     }
   }
+  std::cout << played_count << " incidents\n";
   EXPECT_GT(played_count, 100U);
 }
 
