@@ -52,6 +52,7 @@ class Estimator final : public QObject {
   /// Returns null if `design` is null, or has no figures yet.
   DesignFiguresPtr find(const LazilyCompiledTopologyPtr& design) const;
   bool is_running() const { return running_ != nullptr; }
+  void set_time_limit(std::chrono::milliseconds limit) { time_limit_.setInterval(limit); }
 
  Q_SIGNALS:
   void changed();

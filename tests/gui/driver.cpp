@@ -44,6 +44,8 @@ class ScriptedWindowDriver final : public MainWindowTest {
       return queued_dialog_answers_.isEmpty() ? SaveChoice::discard : original_save_prompt_();
     };
     window().workspace().show_side_tab(SideTab::properties);
+    // On a busy machine, figures would stay rough and give other verdicts.
+    window().workspace().estimator.set_time_limit(std::chrono::milliseconds(kHangTimeout_ms));
     window().break_it().set_speed(0.0);  // only commands move its clock
     document().now_ms = [this] { return fake_clock_ms_; };
     QObject::connect(&dialog_poll_timer_, &QTimer::timeout, &window(),
