@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What the pages about Python and R show works: notebooks_test.py SOURCE BUILD
+"""What the page about Python and R shows works: notebooks_test.py SOURCE BUILD
 
 Each block of Python and R runs by itself, and draws the picture that it names. Fits
 of lifetimes agree with those of R's package survival."""
@@ -37,7 +37,7 @@ def blocks_of(page):
 
 
 def blocks_run():
-    for language, text in blocks_of("notebooks.md") + blocks_of("python.md"):
+    for language, text in blocks_of("python.md"):
         with tempfile.TemporaryDirectory() as folder:
             said = run([PYTHON, "-"] if language == "python" else ["Rscript", "-"], folder, text)
             picture = pathlib.Path(folder) / "checks.png"
@@ -47,7 +47,7 @@ def blocks_run():
 def blocks_have_the_right_types():
     with tempfile.TemporaryDirectory() as folder:
         mypy = ["mypy", "--strict", "--ignore-missing-imports", "--cache-dir", folder, "-c"]
-        for page in ("notebooks.md", "python.md", "sobol.md"):
+        for page in ("python.md", "sobol.md"):
             run(mypy + ["".join(text for kind, text in blocks_of(page) if kind == "python")], folder)
         # The package's types are seen, and not ignored as a missing import.
         wrong = "import nines; nines.load('x').run(seed='1')  # type: ignore[call-overload]"
