@@ -127,8 +127,7 @@ with tempfile.TemporaryDirectory() as folder:
     (work / "haproxy.cfg").write_text(blocks(guides / "import-haproxy.md", "haproxy")[0])
     (work / "keepalived.conf").write_text(blocks(guides / "import-keepalived.md", "keepalived")[0])
     shutil.copytree(guides / "chart", work / "chart")
-    (work / "fleet.csv").write_text(blocks(guides / "fit.md", "csv")[0])
-    for name, text in zip(("incidents.csv", "outages.csv"), blocks(guides / "own-records.md", "csv")):
+    for name, text in zip(("incidents.csv", "fleet.csv", "outages.csv"), blocks(guides / "own-records.md", "csv")):
         (work / name).write_text(text)
     (work / "docs" / "reference").mkdir(parents=True)
     for place in ("topologies", "studies"):

@@ -24,7 +24,7 @@ def blocks(page, language):
     return re.findall(f"```{language}\n(.*?)```", (guides / page).read_text(encoding="utf-8"), re.S)
 
 
-workflow, helm_step = map(yaml.safe_load, blocks("pull-requests.md", "yml"))
+workflow, helm_step = map(yaml.safe_load, blocks("checks.md", "yml"))
 assert workflow["jobs"]["nines"]["env"] == {"ARCHIVE_URL": "${{ vars.NINES_ARCHIVE_URL }}"}
 slo_steps = workflow["jobs"]["nines"]["steps"]
 chart_steps = slo_steps[:-2] + helm_step
