@@ -1,6 +1,6 @@
 // The contract between the engine, which knows nothing of high availability, and the models. Start
-// here; builder.hpp builds a Model, and state.hpp holds a run. docs/internals/contract.md has the
-// rules for writing a reaction.
+// here; builder.hpp builds a Model, and state.hpp holds a run. docs/internals/architecture.md has
+// the rules for writing a reaction.
 //
 // A Model is a fixed set of components, whose failure modes fail and get repaired, plus:
 //  - Signal: a boolean, such as "db-1 is up". Components, failure modes, state variables, gates and

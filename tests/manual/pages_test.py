@@ -36,11 +36,12 @@ class Manual(unittest.TestCase):
         linked = {target for page in PAGES for target, _ in links(page) if target != page}
         self.assertEqual(set(PAGES) - linked - {ROOT / "README.md"}, set())
 
-    def test_written_pages_have_at_most_60000_words(self):
+    def test_at_most_75_written_pages_have_at_most_45000_words(self):
         counts = [len(page.read_text(encoding="utf-8").split())
                   for page in PAGES if not GENERATED.fullmatch(page.stem)]
         print(f"{sum(counts)} words in {len(counts)} pages")
-        self.assertLessEqual(sum(counts), 60_000)
+        self.assertLessEqual(len(counts), 75)
+        self.assertLessEqual(sum(counts), 45_000)
 
 
 if __name__ == "__main__":
