@@ -50,7 +50,7 @@ def blocks_have_the_right_types():
         for page in ("python.md", "sobol.md"):
             run(mypy + ["".join(text for kind, text in blocks_of(page) if kind == "python")], folder)
         # The package's types are seen, and not ignored as a missing import.
-        wrong = "import nines; nines.load('x').run(seed='1')  # type: ignore[call-overload]"
+        wrong = "import nines; nines.load('x').run(seed='1')  # type: ignore[arg-type]"
         run(mypy + [wrong], folder)
 
 
