@@ -77,7 +77,7 @@ writeLines(out, "r.csv")
         said = run(["nines", "fit", "fleet.csv"], folder)
         for law, (mean, form) in theirs.items():
             line = next(line for line in said.splitlines() if line.split()[:1] == [law])
-            ours = float(re.search(r"mean (\d+)d", line).group(1))
+            ours = float(line.split()[1].removesuffix("d"))
             assert abs(ours / mean - 1) < 0.006, (law, ours, mean)  # three digits are told
             if law != "exponential":
                 ours = float(re.search(r"(?:shape|sigma) ([\d.]+)", line).group(1))
