@@ -128,7 +128,7 @@ void LessonFlow::await_failure() {
   help_timer_.start();
 }
 
-/// Starts anew, so that the figures of the step do not depend on when the student has clicked.
+/// Restarts the run, so that the step's figures do not depend on the time of the click.
 void LessonFlow::play_failure() {
   const FailureScript& failure = widgets_.lesson.step().failure;
   if (!widgets_.document.validated_topology()) return finish_failure();

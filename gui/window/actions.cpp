@@ -212,7 +212,7 @@ void Actions::add_appearance_actions(Appearance& appearance) {
   check_if(add({"dark", QT_TR_NOOP("Dar&k theme"), Keys("Ctrl+Shift+D")},
                [&appearance] { appearance.set_dark_theme(!appearance.is_dark()); }),
            [&appearance] { return appearance.is_dark(); });
-  check_if(add({"reduce-motion", QT_TR_NOOP("Reduce &motion")},
+  check_if(add({"reduce-motion", QT_TR_NOOP("Reduce &motion"), Keys("Ctrl+M")},
                [&appearance] { appearance.set_reduces_motion(!appearance.reduces_motion()); }),
            [&appearance] { return appearance.reduces_motion(); });
   QAction* const present = add({"present", QT_TR_NOOP("&Presentation"), Keys("F11")}, [this] {

@@ -125,8 +125,7 @@ TEST_F(Robustness, CommonActionsHaveUniqueShortcuts) {
         << action_by_shortcut[keys].toStdString();
   }
   // The canvas handles F2 for "rename" itself. The other actions are too rare to need a shortcut.
-  EXPECT_EQ(without_shortcut,
-            (std::set<std::string>{"about", "english", "korean", "reduce-motion", "rename"}));
+  EXPECT_EQ(without_shortcut, (std::set<std::string>{"about", "english", "korean", "rename"}));
 }
 
 TEST_F(Robustness, SwitchesToTheDarkThemeAndBack) {

@@ -187,7 +187,7 @@ class LessonStepReader {
     return found.empty() ? nullptr : &found.front();
   }
 
-  /// Outside the GUI, the solution stands in for the student's design.
+  /// The step gets the exercise's solution. The GUI replaces it with the student's design.
   void read_repetition() {
     const SourceSpan span = settings_.at("again").key_span;
     if (step_.action != StepAction::none || settings_.has("topology") ||

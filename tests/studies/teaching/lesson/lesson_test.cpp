@@ -464,6 +464,10 @@ TEST_F(Lessons, BundledLessonsAreSolvableAndEachBreaksFixesAndBreaksAgain) {
     EXPECT_EQ(checked.exit_code, 0) << checked.stdout_text << checked.stderr_text;
     const std::vector<LessonStep> steps = read_lesson(path).steps;
     const auto fix = std::ranges::find(steps, StepAction::design_exercise, &LessonStep::action);
+    // What students calculate must be graded against an exact value.
+    if (std::ranges::contains(steps, StepAction::calculation_exercise, &LessonStep::action)) {
+      EXPECT_EQ(checked.stdout_text.find("simulated"), std::string::npos) << checked.stdout_text;
+    }
     EXPECT_TRUE(steps.front().is_scored()) << path;
     EXPECT_TRUE(fix != steps.end() && std::prev(fix)->action == StepAction::inject_failures)
         << path;
