@@ -1,8 +1,9 @@
 # Time, chance, events, statistics. Knows nothing of high availability.
+add_subdirectory(platform)
 add_library(nines_engine STATIC
-  base/check.cpp base/cores.cpp base/deadline.cpp
+  base/check.cpp base/deadline.cpp
   base/message.cpp
-  base/subprocess.cpp base/text.cpp base/utf8.cpp
+  base/text.cpp base/utf8.cpp
   random/arithmetic.cpp
   random/composed.cpp random/derived.cpp random/distribution.cpp random/empirical.cpp
   random/simd_kernels.cpp
@@ -31,14 +32,15 @@ add_library(nines_engine STATIC
   run/transition_cache.cpp
   run/transition_recorder.cpp)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-  target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)
+  target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp random/simd_x86.cpp)
   set_source_files_properties(random/simd_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")
   set_source_files_properties(random/simd_avx512.cpp PROPERTIES
     COMPILE_OPTIONS "-mavx512f;-mavx512dq")
-  set_source_files_properties(random/simd_kernels.cpp PROPERTIES COMPILE_DEFINITIONS NINES_X86_64)
+else()
+  target_sources(nines_engine PRIVATE random/simd_none.cpp)
 endif()
-target_link_libraries(nines_engine PUBLIC nines_flags ${NINES_FMT} external::boost Threads::Threads
-  nlohmann_json::nlohmann_json PRIVATE external::sleef external::utf8proc Iconv::Iconv)
+target_link_libraries(nines_engine PUBLIC nines_platform ${NINES_FMT} external::boost Threads::Threads
+  nlohmann_json::nlohmann_json PRIVATE external::sleef external::utf8proc)
 # The event loop is one unit, so that its calls can be inlined.
 file(GLOB event_loop run/*.cpp contract/*.cpp random/arithmetic.cpp random/random.cpp)
 set_source_files_properties(${event_loop} PROPERTIES UNITY_GROUP event_loop)

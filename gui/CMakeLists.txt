@@ -26,7 +26,7 @@ else()
   message(STATUS "qt6-tools-dev or qt6-l10n-tools is missing: nines-gui will be in English only")
 endif()
 
-add_executable(nines-gui main.cpp)
+add_executable(nines-gui WIN32 main.cpp)
 target_link_libraries(nines-gui PRIVATE nines_gui nines_cold)
 install(TARGETS nines-gui COMPONENT gui)
 install(FILES nines-gui.desktop DESTINATION ${CMAKE_INSTALL_DATAROOTDIR}/applications

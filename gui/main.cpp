@@ -1,5 +1,4 @@
 // Entry point of nines-gui: opens the main window, or exports charts and handouts without one.
-#include <sys/mman.h>
 
 #include <cstdio>
 #include <functional>
@@ -7,11 +6,12 @@
 
 #include <QApplication>
 #include <QCommandLineParser>
-#include <QFile>
 #include <QFileInfo>
 #include <QFontMetrics>
 
 #include "engine/base/text.hpp"
+#include "engine/platform/files.hpp"
+#include "engine/platform/terminal.hpp"
 #include "gui/style/icons.hpp"
 #include "gui/window/main_window.hpp"
 #include "gui/work/configuration_path.hpp"
@@ -27,25 +27,20 @@ using namespace nines::gui;
 constexpr int kUsageExitCode = 2;
 constexpr int kBadInputExitCode = 3;
 
-/// Copies a pipe, as in `helm template shop | nines-gui -`, to a file that exists only in memory,
-/// and returns its path. The window reads a file once to recognise it and once for each import.
+/// Copies a pipe, as in `helm template shop | nines-gui -`, to a temporary file, and returns
+/// its path. The window reads a file once to recognise it and once for each import.
 QString buffer_pipe(const QString& path) {
   const nines::TextFile input = nines::read_text_file(path.toStdString(), nines::kMaxImportBytes);
   if (input.size_bytes > nines::kMaxImportBytes) {
     throw nines::Error<std::runtime_error>(
         nines::too_large_to_import_message(nines::kMaxImportBytes));
   }
-  const int descriptor = memfd_create("stdin", MFD_CLOEXEC);
-  QFile file;
-  if (!file.open(descriptor, QIODevice::WriteOnly) ||
-      file.write(input.text.data(), std::ssize(input.text)) < 0)
-    throw std::runtime_error((path + ": " + file.errorString()).toStdString());
-  return QStringLiteral("/proc/self/fd/%1").arg(descriptor);
+  return QString::fromStdString(nines::platform::keep_piped_text(input.text));
 }
 
 /// Returns `name` if it is a path; otherwise looks it up in the topology library, as the CLI does.
 QString resolve_input_path(const QString& name) {
-  if (nines::is_pipe_path(name.toStdString())) return buffer_pipe(name);
+  if (nines::platform::is_pipe_path(name.toStdString())) return buffer_pipe(name);
   if (QFileInfo::exists(name) || name.contains('/')) return name;
   const std::string library_file = nines::library_topology_path(name.toStdString());
   return library_file.empty() ? name : QString::fromStdString(library_file);
@@ -82,7 +77,8 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
 }
 
 int run_without_window(int& argc, char** argv, const std::function<void()>& work) {
-  if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
+  if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
+    qputenv("QT_QPA_PLATFORM", nines::platform::windowless_qt_plugin());
   const QApplication app(argc, argv);
   QApplication::setStyle("Fusion");
   try {
@@ -105,8 +101,7 @@ int run_main_window(int& argc, char** argv, QStringList files) {
     return kBadInputExitCode;
   }
   // Qt would abort, and advise reinstalling.
-  if (qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
-      qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM") && qgetenv("XDG_SESSION_TYPE") != "wayland") {
+  if (!nines::platform::has_display() && qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) {
     std::fputs("nines-gui: there is no display; start it on a desktop, or over `ssh -X`\n", stderr);
     return kUsageExitCode;
   }
@@ -131,6 +126,7 @@ int run_main_window(int& argc, char** argv, QStringList files) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  nines::platform::prepare_standard_streams();
   // Parse options before creating the QApplication, so that --help and --export need no display.
   QCommandLineParser parser;
   parser.setApplicationDescription(

@@ -100,6 +100,18 @@ need() {
   quietly "installing" apt_get install -y --no-install-recommends "${missing[@]}"
 }
 
+# conda_install FOLDER ARGUMENT…: installs packages of conda-forge there. Sets `conda`.
+conda_install() {
+  conda=$(command -v micromamba || command -v mamba || command -v conda) || {
+    echo "This build needs micromamba, mamba or conda on the PATH." >&2
+    exit 4
+  }
+  local action=create
+  if [ -d "$1/conda-meta" ]; then action=install; fi
+  quietly "installing the toolchain" "$conda" $action -y -p "$1" --override-channels \
+    -c conda-forge "${@:2}"
+}
+
 # forget_stale_build: CMake keeps the folder and the compiler of its first run. So build/run starts
 # anew if the clone was moved, if CXX names another compiler, or if older scripts configured it.
 forget_stale_build() {

@@ -1,6 +1,5 @@
 # Finds the libraries. packages.txt lists them for Debian, and environment.yml for conda-forge.
 find_package(Threads REQUIRED)
-find_package(Iconv REQUIRED)
 find_package(fmt REQUIRED)
 find_package(Eigen3 REQUIRED)  # 3.4, or 5
 find_package(nlohmann_json REQUIRED)

@@ -23,6 +23,10 @@ mypy --strict --no-error-summary --cache-dir=build/mypy "${typed_files[@]}"
 mapfile -t shell_files < <(list_files '*.sh' '*.sbatch' '.ci/*' | grep -vxFf scripts/lint_exempt.txt)
 shellcheck --shell=bash --external-sources "${shell_files[@]}"
 
+# The rest of the Windows build is too slow for here; see `test.sh --long systems`.
+cat engine/platform/windows/*.cpp |
+  x86_64-w64-mingw32-g++-posix -std=c++23 -Wall -Wextra -Werror -fsyntax-only -I. -x c++ -
+
 # The commit that set this version follows the last release. A shallow clone may not have that one.
 versioned=$(git log -1 --format=%H -G'^project\(nines VERSION' -- CMakeLists.txt)
 if [ $# -gt 0 ]; then

@@ -20,6 +20,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nines" / "lint"
 TESTS_PER_UNIT = 50
+WINDOWS_FLAGS = ["--target=x86_64-w64-mingw32", "-std=c++23", f"-I{ROOT}"]
 
 
 @dataclass
@@ -128,7 +129,9 @@ def main() -> int:
         for number, path in enumerate(sorted(files - covered)):
             source = Path(build).resolve() / f"uncovered_{number}.cpp"
             write_includes(source, [path])
-            units.append(read_unit(source, flags_of_gui_tests(Path(build))))
+            is_for_windows = path.parent == ROOT / "engine/platform/windows"
+            flags = WINDOWS_FLAGS if is_for_windows else flags_of_gui_tests(Path(build))
+            units.append(read_unit(source, flags))
         pending = [unit for unit in units if not cache_entry(unit).exists()]
         # Start the largest first, so that no core waits at the end.
         pending.sort(key=lambda unit: len(unit.inputs), reverse=True)

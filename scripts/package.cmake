@@ -16,13 +16,19 @@ set(CPACK_DEBIAN_NINES_PACKAGE_RECOMMENDS "openmpi-bin | mpich")
 set(CPACK_DEBIAN_NINES_DESCRIPTION
   "nines estimates the availability, downtime and lost writes of an architecture,
 checks SLO, RTO and RPO targets, and finds single points of failure.")
+if(CMAKE_CROSSCOMPILING)  # for Arm, where all libraries but glibc are static
+  set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE arm64)
+  set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS OFF)
+  string(APPEND CPACK_DEBIAN_NINES_PACKAGE_DEPENDS ", libc6 (>= 2.34)")
+  install(DIRECTORY ${CMAKE_FIND_ROOT_PATH}/licences/
+    DESTINATION ${CMAKE_INSTALL_DOCDIR}/THIRD-PARTY-LICENSES COMPONENT nines)
+endif()
 if(NINES_GUI)
   list(APPEND CPACK_COMPONENTS_ALL gui)
   set(CPACK_DEBIAN_GUI_PACKAGE_NAME nines-gui)
   set(CPACK_DEBIAN_GUI_PACKAGE_DEPENDS "nines (= ${PROJECT_VERSION})")
   set(CPACK_DEBIAN_GUI_DESCRIPTION
-    "The GUI of nines: draw a topology, simulate it and replay its failures.
-This package also draws the charts in HTML reports.")
+    "The GUI of nines: draw a topology, simulate it and break it.")
 endif()
 if(TARGET nines_python)
   list(APPEND CPACK_COMPONENTS_ALL python)

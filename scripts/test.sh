@@ -7,7 +7,7 @@
 #   ./scripts/test.sh --long         all of --full, then every part
 # With --shard I/N after --long, it runs every Nth test of a part, from the Ith on.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-all_parts=(slow models statistics coverage commands software sanitizers release)
+all_parts=(slow models statistics coverage commands software sanitizers release systems)
 usage() {
   echo "usage: scripts/test.sh [--full | --extras | --long [--shard I/N] [PART…]]" >&2
   echo "the parts are: ${all_parts[*]}" >&2
@@ -107,7 +107,7 @@ fuzz() {
 
 # With sanitizers: the engine, which handles memory itself, and the reader, which meets any file.
 sanitized='engine|topologies'
-needs_more='software|release'
+needs_more='software|release|systems'
 
 quick_tests() {
   timed "build" build run quick_tests
@@ -147,6 +147,16 @@ release_tests() {
   one tests/manual/sobol_test.py build/run "$(find build/dist -name '*.whl' | sort -V | tail -n 1)"
 }
 
+systems_tests() {
+  [ "$shard" -eq 1 ] || return 0
+  need servers
+  scripts/release.sh windows arm
+  build windows cross_tests
+  build arm cross_tests
+  build run nines
+  shards=1 suite build/run -L systems
+}
+
 long_part() {
   local statistics='exact|agreement|solver|experiments|^long'
   case $1 in
@@ -168,6 +178,7 @@ long_part() {
       optimised -L software ;;
     sanitizers) sanitizer_tests ;;
     release) release_tests ;;
+    systems) systems_tests ;;
   esac
 }
 

@@ -8,6 +8,9 @@ set_source_files_properties(simulation/version/version.cpp PROPERTIES SKIP_UNITY
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS simulation/*.cpp sweeps/*.cpp planning/*.cpp
   records/*.cpp)
+if(NOT NINES_MPI)
+  list(FILTER sources EXCLUDE REGEX "/mpi_api\\.cpp$")
+endif()
 # Rare-event sampling spends its time here.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS simulation/rare_events/*.cpp)
 list(REMOVE_ITEM sources ${rare_events})
@@ -73,8 +76,7 @@ nines_compile_in_units(nines_report 300)
 file(GLOB sources CONFIGURE_DEPENDS interfaces/cli/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold
-  rt)  # has the timers before glibc 2.34
+target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold)
 nines_compile_in_units(nines_cli 200)
 
 add_executable(nines interfaces/cli/main.cpp)

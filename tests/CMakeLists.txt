@@ -1,5 +1,5 @@
 # Tests mirror the layers. Each has the label of its suite, as in `ctest -L models`. The quick tests
-# are those without one of the labels slow, clock, package, software, release and long; see README.md.
+# are those without one of the labels slow, clock, package, software, release, systems and long; see README.md.
 include(GoogleTest)
 # The compiler collects its garbage less often: 5 % less time for 250 MB more.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>)
@@ -278,6 +278,9 @@ set_tests_properties(packages run_script manual_pages PROPERTIES LABELS install)
 # The files that scripts/release.sh has built.
 script_test(release install/release_test.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
 set_tests_properties(release PROPERTIES LABELS release)
+script_test(systems cross/systems_test.py ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
+script_test(wine cross/wine_test.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:nines>)
+set_tests_properties(systems wine PROPERTIES LABELS systems)
 # What is installed, without its source.
 script_test(install install/install_test.sh
   ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})

@@ -77,6 +77,20 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
   EXPECT_GT(checked, 100u);
 }
 
+TEST(PlatformLayer, AloneDependsOnTheSystem) {
+  // Headers of C that are not those of a library, and the macros that name a system.
+  const std::regex of_a_system(
+      R"(^#include <(?!fmt/|yaml-cpp/|pybind11/|sqlite3|sleef|utf8proc|immintrin).*\.h>)"
+      R"(|^#.*(WIN32|__linux|__GLIBC|__x86|__aarch|Q_OS_))");
+  for (const char* folder : kLayers) {
+    for (const fs::path& path : source_files(folder)) {
+      if (path.string().contains("/engine/platform/")) continue;
+      for (const std::string& line : read_lines(path))
+        EXPECT_FALSE(line.starts_with('#') && std::regex_search(line, of_a_system)) << path << line;
+    }
+  }
+}
+
 std::string folder_of(const std::string& path) { return fs::path(path).parent_path().string(); }
 
 /// Repeatedly removes folders that include no remaining folder. Only a cycle leaves some behind.

@@ -8,7 +8,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/topologies/(layout|importing|editing/(text|operations|changes))/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver
-  PRIVATE external::yaml ${CMAKE_DL_LIBS} nines_warm)
+  PRIVATE external::yaml nines_warm)
 nines_compile_in_units(nines_topologies 300)
 nines_link_first(nines_topologies)
 # The one file that knows where the source and the installed data lie, so that the compiler cache
@@ -45,7 +45,7 @@ nines_compile_in_units(nines_import_kubernetes 300)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS importing/*.cpp)
 list(REMOVE_ITEM sources ${kubernetes})
 add_library(nines_import STATIC ${sources} $<TARGET_OBJECTS:nines_import_kubernetes>)
-target_link_libraries(nines_import PUBLIC nines_topologies PRIVATE nines_cold)
+target_link_libraries(nines_import PUBLIC nines_topologies PRIVATE external::sqlite nines_cold)
 nines_compile_in_units(nines_import 300)
 
 # Where a drawing has its parts: for the front end and for reports.

@@ -1,4 +1,4 @@
-# For a tag such as v1.2.3: builds the archives and the wheel, and attaches them to that release.
+# For a tag such as v1.2.3: builds the files for each system, and attaches them to that release.
 name: release
 on:
   push:
@@ -6,19 +6,48 @@ on:
 permissions:
   contents: write
 jobs:
-  portable:
+  build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    container: debian:12
+    timeout-minutes: 120
+    strategy:
+      matrix:
+        part: [portable, windows, arm]
     steps:
-      - uses: actions/checkout@v4
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates curl git zstd
+      - uses: actions/checkout@v7
       - name: Check that the tag names this version
         run: grep -F "project(nines VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - uses: actions/cache@v6
+        if: matrix.part != 'portable'
+        with:
+          path: build/cross
+          key: ${{ matrix.part }}-${{ hashFiles('scripts/cross/*') }}
       - name: Build
-        run: PATH="$PATH:$CONDA/bin" scripts/release.sh portable
+        run: |
+          git config --global safe.directory "$PWD"
+          scripts/release.sh ${{ matrix.part }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: ${{ matrix.part }}
+          path: build/dist
+  attach:
+    needs: build
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          merge-multiple: true
       - name: Attach the files
         env:
           GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
         run: |
+          sha256sum -- nines* >SHA256SUMS
           gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1 ||
             gh release create "$GITHUB_REF_NAME" --verify-tag --title "nines ${GITHUB_REF_NAME#v}" --notes ""
-          gh release upload "$GITHUB_REF_NAME" build/dist/* --clobber
+          gh release upload "$GITHUB_REF_NAME" ./* --clobber

@@ -6,17 +6,19 @@
 #include <cctype>
 #include <cerrno>
 #include <cstdint>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <stdexcept>
 #include <string_view>
 #include <system_error>
 
-#include <iconv.h>
-
 #include <fmt/format.h>
+#include <boost/locale/encoding_utf.hpp>
 
 #include "engine/base/utf8.hpp"
+#include "engine/platform/terminal.hpp"
 
 namespace nines {
 namespace {
@@ -29,17 +31,16 @@ std::uint32_t combine_surrogates(std::uint32_t high, std::uint32_t low) {
 
 /// Returns `bytes` unchanged if they are not valid UTF-16, so that the reader reports them.
 std::string from_utf16(std::string bytes) {
-  std::string utf8(2 * bytes.size(), '\0');
-  char* in = bytes.data();
-  char* out = utf8.data();
-  std::size_t in_left = bytes.size();
-  std::size_t out_left = utf8.size();
-  const iconv_t converter = iconv_open("UTF-8", "UTF-16");
-  if (std::bit_cast<std::intptr_t>(converter) == -1) return bytes;
-  iconv(converter, &in, &in_left, &out, &out_left);
-  iconv_close(converter);
-  utf8.resize(utf8.size() - out_left);
-  return in_left == 0 ? utf8 : bytes;
+  if (bytes.size() % 2 != 0) return bytes;
+  std::u16string units(bytes.size() / 2, 0);
+  std::memcpy(units.data(), bytes.data(), bytes.size());
+  if (units.front() != u'\uFEFF')
+    std::ranges::transform(units, units.begin(), std::byteswap<char16_t>);
+  try {
+    return boost::locale::conv::utf_to_utf<char>(units.substr(1), boost::locale::conv::stop);
+  } catch (const boost::locale::conv::conversion_error&) {
+    return bytes;
+  }
 }
 
 /// Returns the code unit of an escape such as "\\uD83D" at `offset`, or 0 if there is none.
@@ -120,36 +121,28 @@ std::string double_quoted(std::string_view text) {
   return out + "\"";
 }
 
-std::string shell_quote(std::string_view text) {
-  const bool is_safe = !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           static_cast<unsigned char>(c) >= 0x80 || std::string_view("_-.,:/=%+@").contains(c);
-  });
-  if (is_safe) return std::string(text);
-  std::string word = "'";
-  for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return word + "'";
-}
-
 std::string shell_quote_path(std::string_view path) {
   const bool looks_like_option = path.starts_with('-') && path != "-";
-  return shell_quote((looks_like_option ? "./" : "") + std::string(path));
+  return platform::shell_quote((looks_like_option ? "./" : "") + std::string(path));
 }
 
 TextFile read_text_file(const std::string& path, std::size_t max_bytes) {
-  const std::string source = path == "-" ? "/dev/stdin" : path;
   std::error_code error;
   const auto fail = [&](const std::string& reason) {
     throw std::runtime_error(fmt::format("{}: {}", path, reason));
   };
-  if (std::filesystem::is_directory(source, error)) fail("is a directory");
-  if (std::filesystem::is_regular_file(source, error)) {
-    const auto size = std::filesystem::file_size(source, error);
-    if (error) fail(error.message());
-    if (size > max_bytes) return {{}, static_cast<std::size_t>(size)};
+  std::ifstream opened;
+  if (path != "-") {
+    if (std::filesystem::is_directory(path, error)) fail("is a directory");
+    if (std::filesystem::is_regular_file(path, error)) {
+      const auto size = std::filesystem::file_size(path, error);
+      if (error) fail(error.message());
+      if (size > max_bytes) return {{}, static_cast<std::size_t>(size)};
+    }
+    opened.open(path, std::ios::binary);
+    if (!opened) fail(std::error_code(errno, std::generic_category()).message());
   }
-  std::ifstream file(source, std::ios::binary);
-  if (!file) fail(std::error_code(errno, std::generic_category()).message());
+  std::istream file(path == "-" ? std::cin.rdbuf() : opened.rdbuf());
   std::string bytes;
   std::array<char, 65536> chunk{};
   while (bytes.size() <= max_bytes && (file.read(chunk.data(), chunk.size()), file.gcount() > 0)) {

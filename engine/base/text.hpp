@@ -20,8 +20,6 @@ std::string printable(std::string_view text);
 /// Returns `text` in double quotes, escaped for YAML and Graphviz.
 std::string double_quoted(std::string_view text);
 
-/// Returns `text` as one POSIX shell word, in single quotes if necessary.
-std::string shell_quote(std::string_view text);
 /// Quotes a path for the shell. Prefixes "./" if the path would look like an option.
 std::string shell_quote_path(std::string_view path);
 

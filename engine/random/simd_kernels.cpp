@@ -37,34 +37,9 @@ void scalar_exp(double* x, std::size_t count) {
   for (std::size_t i = 0; i < count; ++i) x[i] = arithmetic::exp(x[i]);
 }
 
-bool has_avx512() {
-#ifdef NINES_X86_64
-  return __builtin_cpu_supports("avx512f") != 0 && __builtin_cpu_supports("avx512dq") != 0;
-#else
-  return false;
-#endif
-}
-
-bool has_avx2() {
-#ifdef NINES_X86_64
-  return __builtin_cpu_supports("avx2") != 0;
-#else
-  return false;
-#endif
-}
-
 }  // namespace
 
 const SimdKernels kScalarKernels{"scalar", scalar_uniforms_by_index, scalar_uniforms_by_stream,
                                  scalar_log, scalar_exp};
-
-const SimdKernels& simd_kernels(SimdWidth width) {
-#ifdef NINES_X86_64
-  if ((width == SimdWidth::automatic || width == SimdWidth::avx512) && has_avx512())
-    return kAvx512Kernels;
-  if (width != SimdWidth::scalar && has_avx2()) return kAvx2Kernels;
-#endif
-  return kScalarKernels;
-}
 
 }  // namespace nines

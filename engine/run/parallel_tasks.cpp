@@ -7,8 +7,8 @@
 #include <thread>
 #include <vector>
 
-#include "engine/base/cores.hpp"
 #include "engine/base/deadline.hpp"
+#include "engine/platform/resources.hpp"
 
 namespace nines {
 
@@ -52,7 +52,7 @@ bool run_parallel_tasks(
       watchdog.cancel();
     }
   };
-  const std::size_t wanted = threads == 0 ? usable_cores() : threads;
+  const std::size_t wanted = threads == 0 ? platform::usable_cores() : threads;
   run_on_threads(static_cast<unsigned>(std::min(wanted, count)), work);
   if (failure) std::rethrow_exception(failure);
   return !cancelled;

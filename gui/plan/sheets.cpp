@@ -151,7 +151,8 @@ class SheetReader {
       sheet.columns.push_back({join(path, "."), title, false});
       add_cell(sheet.rows.front(), join(path, "."), path, format);
     };
-    const std::vector<MapEntry>& services = entries_of(root_, "services");
+    const std::string services_key = "services";
+    const std::vector<MapEntry>& services = entries_of(root_, services_key);
     // The objective of an only service may stand in its entry.
     const auto objective = [&](const char* key) {
       const bool is_own =

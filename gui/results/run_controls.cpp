@@ -4,7 +4,6 @@
 
 #include <QHBoxLayout>
 
-#include "engine/base/cores.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/simulation/estimate/period.hpp"

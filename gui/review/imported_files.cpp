@@ -4,6 +4,7 @@
 #include <exception>
 #include <vector>
 
+#include "engine/platform/files.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/importing/import.hpp"
 
@@ -29,7 +30,7 @@ QString imported_document_name(const ImportRequest& request) {
 }
 
 QString short_import_path(const ImportRequest& request, const QString& path) {
-  if (is_pipe_path(to_utf8(path))) return "stdin";
+  if (platform::is_pipe_path(to_utf8(path))) return "stdin";
   QString folder = request.paths.front();
   const auto holds = [&](const QString& other) { return other.startsWith(folder + "/"); };
   while (!folder.isEmpty() && !std::ranges::all_of(request.paths, holds))

@@ -8,7 +8,7 @@
 #include <QHBoxLayout>
 #include <QMenu>
 
-#include "engine/base/cores.hpp"
+#include "engine/platform/resources.hpp"
 #include "gui/review/import_form.hpp"
 #include "gui/review/review_summary.hpp"
 #include "gui/style/flow_layout.hpp"
@@ -157,7 +157,7 @@ void ReviewPage::start_review() {
   progress_bar_->setValue(0);
   const ReviewOptions options{
       .effort = review_effort,
-      .workers = {std::max(1U, usable_cores() - 1), &review_control_->stop_requested}};
+      .workers = {std::max(1U, platform::usable_cores() - 1), &review_control_->stop_requested}};
   review_task_.start(
       [this, options, files = files_, control = review_control_](const std::atomic<bool>&) {
         const auto review = std::make_shared<const Review>(review_configuration(

@@ -57,7 +57,8 @@ Theme make_theme(bool dark) {
 QFont unscaled_font(FontSize size, FontWeight weight) {
   QFont font;
   // Noto Sans has digits of equal width, so columns of numbers align.
-  font.setFamilies({"Noto Sans", "Noto Sans CJK KR"});
+  // Windows has the last two.
+  font.setFamilies({"Noto Sans", "Noto Sans CJK KR", "Segoe UI", "Malgun Gothic"});
   font.setPixelSize(kFontSizes.at(static_cast<std::size_t>(size)).pixel_size);
   font.setBold(weight == FontWeight::bold || size <= FontSize::heading);
   // Disable hinting, so that text width scales linearly with zoom.

@@ -9,6 +9,7 @@
 #include <QMessageBox>
 
 #include "engine/base/lists.hpp"
+#include "engine/platform/files.hpp"
 #include "gui/review/import_form.hpp"
 #include "gui/start/library_preview.hpp"
 #include "gui/style/formatting.hpp"
@@ -53,7 +54,8 @@ FileController::FileController(QWidget& window, Document& document, Workspace& w
   connect(&workspace.review, &ReviewPage::about_to_open_topology, &workspace.design.break_it,
           &BreakIt::end);
   connect(&workspace.review, &ReviewPage::topology_opened, this, [this](const QStringList& paths) {
-    if (paths.size() == 1 && !is_pipe_path(to_utf8(paths.front()))) add_recent_file(paths.front());
+    if (paths.size() == 1 && !platform::is_pipe_path(to_utf8(paths.front())))
+      add_recent_file(paths.front());
     workspace_.fix_finder.leave_to_import_review();
     workspace_.design.next_step_bar.show_default_failure_rates_notice();
     workspace_.design.canvas.zoom_to_fit_legibly();

@@ -6,7 +6,7 @@
 #include <QMetaObject>
 #include <QPointer>
 
-#include "engine/base/cores.hpp"
+#include "engine/platform/resources.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/json/run_json.hpp"
 #include "studies/simulation/estimate/period.hpp"
@@ -20,7 +20,7 @@ constexpr auto kMinUpdateInterval = std::chrono::milliseconds(100);
 /// The interval between partial results is at least this many times the time to compute one.
 constexpr int kUpdateIntervalToSnapshotTimeRatio = 10;
 
-unsigned window_threads() { return std::max(1U, usable_cores() - 1); }
+unsigned window_threads() { return std::max(1U, platform::usable_cores() - 1); }
 
 QString error_message(const std::exception& error) { return translate_message(message_of(error)); }
 

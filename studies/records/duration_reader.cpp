@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines {
@@ -102,7 +103,7 @@ void DurationReader::ask_for_unit(const RecordColumn& column, ColumnRole role, d
   const auto option = [&](const char* unit) {
     const std::string own =
         fmt::format("{}{}{}={}", given, given.empty() ? "" : ",", column.name, unit);
-    return "--unit " + shell_quote(is_first ? unit : own);
+    return "--unit " + platform::shell_quote(is_first ? unit : own);
   };
   if (column.name.empty() && max_number < kMaxPlausibleLifetime_d) {
     return table_.diagnostics.add_warning(column.span,

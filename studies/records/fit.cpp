@@ -4,6 +4,7 @@
 #include <cmath>
 #include <functional>
 #include <limits>
+#include <numbers>
 #include <stdexcept>
 #include <utility>
 
@@ -104,8 +105,8 @@ double safe_log(double x) { return x > 0 ? std::log(x) : kLogZero; }
 
 /// Returns log P(Z > z) for a standard normal Z, even where the probability underflows a double.
 double log_standard_normal_tail(double z) {
-  if (z < 30.0) return safe_log(0.5 * std::erfc(z * M_SQRT1_2));
-  return -0.5 * z * z - std::log(z * std::sqrt(2.0 * M_PI));
+  if (z < 30.0) return safe_log(0.5 * std::erfc(z / std::numbers::sqrt2));
+  return -0.5 * z * z - std::log(z * std::sqrt(2.0 * std::numbers::pi));
 }
 
 /// Returns log P(X > x) for a gamma variable X with scale 1. The far tail uses the first terms of
@@ -170,7 +171,7 @@ const DistributionFamily kFamilies[] = {
          return log_standard_normal_tail((bin.log_time - mu) / sigma);
        };
        return -0.5 * squared_deviations / (sigma * sigma) - summary.uncensored_log_time_sum -
-              summary.uncensored_count * std::log(sigma * std::sqrt(2.0 * M_PI)) +
+              summary.uncensored_count * std::log(sigma * std::sqrt(2.0 * std::numbers::pi)) +
               sum_log_survival_over_bins(summary.censored_time_bins, log_survival) -
               sum_log_survival_over_bins(summary.entry_age_bins, log_survival);
      },

@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/records/outage_columns.hpp"
 #include "studies/records/period_kind.hpp"
 #include "studies/records/statuses.hpp"
@@ -17,13 +18,14 @@ namespace {
 
 /// Returns the options that select `column`: "--time age", and "--unit d" if it has no unit.
 std::string time_option_for(const RecordColumn* column) {
-  return fmt::format("--time {}{}", shell_quote(column->name), column->unit_s ? "" : " --unit d");
+  return fmt::format("--time {}{}", platform::shell_quote(column->name),
+                     column->unit_s ? "" : " --unit d");
 }
 
 /// Returns "--status a or --status b".
 std::string option_for_each(const char* option, const RecordColumns& columns) {
   return join(columns, " or ", [&](const RecordColumn* column) {
-    return fmt::format("{} {}", option, shell_quote(column->name));
+    return fmt::format("{} {}", option, platform::shell_quote(column->name));
   });
 }
 
@@ -149,7 +151,7 @@ class LifetimeColumnFinder {
         fmt::format("columns '{}' and '{}' contain numbers, not dates", first->name, last->name),
         fmt::format("add --entry {} {} if they are ages; otherwise add a column with their "
                     "difference, such as age_days",
-                    shell_quote(first->name), time_option_for(last)));
+                    platform::shell_quote(first->name), time_option_for(last)));
   }
 
   void ask_for_times() {
@@ -164,7 +166,7 @@ class LifetimeColumnFinder {
               "and removed; for outages, add --start-column and --end-column"
             : fmt::format("add {} for lifetimes, or --repair {} --unit min for outages",
                           join(first_n(numeric, kMaxSuggestions), " or ", time_option_for),
-                          shell_quote(numeric.back()->name)));
+                          platform::shell_quote(numeric.back()->name)));
   }
 
   void find_entry() {
@@ -266,7 +268,7 @@ class LifetimeColumnFinder {
           column->kind == CellKind::dates
               ? "rename it to 'failed' if it does, or add --status none if all units failed"
               : fmt::format("add --status {} to use it, or --status none if all units failed",
-                            shell_quote(column->name)));
+                            platform::shell_quote(column->name)));
     }
   }
 

@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 
 namespace nines {
 namespace {
@@ -52,8 +53,8 @@ void warn_of_other_dates(RecordTable& table, const OutageColumns& used) {
       fmt::format("outages are read from '{}' and '{}', but there are also times in {}",
                   used.start->name, length.name, quoted_names(others, ", ")),
       fmt::format("--start-column {} --{}-column {} confirms this; or name the others",
-                  shell_quote(used.start->name), used.end != nullptr ? "end" : "duration",
-                  shell_quote(length.name)));
+                  platform::shell_quote(used.start->name), used.end != nullptr ? "end" : "duration",
+                  platform::shell_quote(length.name)));
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "topologies/language/text_folding.hpp"
 
 namespace nines {
@@ -111,7 +112,7 @@ SortedStatuses sort_statuses(const std::vector<CsvCell>& cells, const RecordColu
 /// Returns a `--failed` option for each way to read the unknown statuses.
 std::string hint_for_unknown(const SortedStatuses& statuses) {
   const auto option = [](const std::vector<CsvCell>& cells) {
-    return "--failed " + shell_quote(join(cells, ",", &CsvCell::text));
+    return "--failed " + platform::shell_quote(join(cells, ",", &CsvCell::text));
   };
   const std::vector<CsvCell>& unknown = statuses.unknown;
   if (unknown.empty()) {

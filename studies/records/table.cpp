@@ -9,6 +9,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/records/date_reader.hpp"
 #include "studies/records/duration_reader.hpp"
 #include "studies/records/event_kinds.hpp"
@@ -373,7 +374,8 @@ void warn_of_maintenance(RecordTable& table, const RecordColumn& column) {
         fmt::format("column '{}' contains '{}', which suggests maintenance, but such rows are "
                     "counted as failures",
                     column.name, text),
-        fmt::format("remove the maintenance rows, or add --by {}", shell_quote(column.name)));
+        fmt::format("remove the maintenance rows, or add --by {}",
+                    platform::shell_quote(column.name)));
   }
 }
 

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/cores.hpp"
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/platform/resources.hpp"
 #include "studies/simulation/version/version.hpp"
 #include "studies/sweeps/design_description.hpp"
 #include "studies/sweeps/store/schema.hpp"
@@ -72,7 +72,7 @@ BlockStore::BlockStore(const std::string& path, BlockSource* source)
 }
 
 unsigned BlockStore::worker_count() const {
-  return source_ != nullptr ? source_->worker_count() : usable_cores();
+  return source_ != nullptr ? source_->worker_count() : platform::usable_cores();
 }
 
 std::unique_ptr<BlockSimulator> BlockStore::make_simulator() {

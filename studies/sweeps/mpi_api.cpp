@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include <unistd.h>
-
-#include "engine/base/subprocess.hpp"
+#include "engine/platform/linux/details.hpp"
+#include "engine/platform/linux/shared_library.hpp"
+#include "engine/platform/process.hpp"
 #include "nines_libraries.hpp"
 
 namespace nines {
@@ -18,11 +18,10 @@ namespace {
 /// without telling the loader. The launcher, or its proxy on this node, is the parent process.
 std::vector<std::string> paths_beside_launcher(const std::string& library) {
   namespace fs = std::filesystem;
-  std::error_code error;
   std::vector<std::string> paths;
   for (const fs::path& program :
-       {fs::read_symlink("/proc/" + std::to_string(getppid()) + "/exe", error),
-        fs::path(find_program_on_path("mpirun").value_or(""))}) {
+       {platform::path_of_parent_program(),
+        fs::path(platform::find_program_on_path("mpirun").value_or(""))}) {
     if (program.is_absolute()) paths.push_back(program.parent_path() / "../lib" / library);
   }
   return paths;
@@ -56,12 +55,12 @@ std::vector<std::string> mpi_library_candidates() {
 MpiApi::MpiApi()
     : library(mpi_library_candidates(), "MPI",
               "install Open MPI or MPICH, or add the folder of its library to LD_LIBRARY_PATH") {
-  if (SharedLibrary::has_symbol("ompi_mpi_comm_world")) {
+  if (platform::SharedLibrary::has_symbol("ompi_mpi_comm_world")) {
     world = reinterpret_cast<Handle>(library.find("ompi_mpi_comm_world").address);
     byte_type = reinterpret_cast<Handle>(library.find("ompi_mpi_byte").address);
     any_source = -1;
     source_field = 0;
-  } else if (SharedLibrary::has_symbol("MPIR_Dup_fn")) {
+  } else if (platform::SharedLibrary::has_symbol("MPIR_Dup_fn")) {
     world = 0x44000000;
     byte_type = 0x4c00010d;
     any_source = -2;

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/base/shared_library.hpp"
+#include "engine/platform/linux/shared_library.hpp"
 
 namespace nines {
 
@@ -23,7 +23,7 @@ struct MpiApi {
   MpiApi();
   int source_of(const Status& status) const { return status.fields[source_field]; }
 
-  SharedLibrary library;
+  platform::SharedLibrary library;
   int (*init)(int*, char***, int, int*) = library.find("MPI_Init_thread");
   int (*finalize)() = library.find("MPI_Finalize");
   int (*abort)(Handle, int) = library.find("MPI_Abort");

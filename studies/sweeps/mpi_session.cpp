@@ -8,7 +8,9 @@
 
 #include <fmt/format.h>
 
+#ifdef NINES_WITH_MPI
 #include "studies/sweeps/mpi_api.hpp"
+#endif
 
 namespace nines {
 

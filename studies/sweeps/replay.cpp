@@ -6,7 +6,7 @@
 #include <mutex>
 #include <stdexcept>
 
-#include "engine/base/cores.hpp"
+#include "engine/platform/resources.hpp"
 #include "models/measures/summary_bytes.hpp"
 #include "studies/simulation/version/version.hpp"
 
@@ -97,7 +97,7 @@ std::vector<bool> verify_by_replay(DesignCache& designs,
     }
   };
   std::vector<std::future<void>> workers(std::min<std::size_t>(
-      options.threads == 0 ? usable_cores() : options.threads, results.size()));
+      options.threads == 0 ? platform::usable_cores() : options.threads, results.size()));
   for (std::future<void>& worker : workers) worker = std::async(std::launch::async, work);
   for (std::future<void>& worker : workers) worker.get();
   if (interrupted && !results.empty()) throw ReplayInterrupted();

@@ -3,9 +3,11 @@
 # compares their figures with those of PROGRAM: release_test.sh SOURCE PROGRAM. Needs root. Leaves
 # pictures of the GUI in build/release_pictures.
 set -euo pipefail
-source=$1 program=$2 dist=$1/build/dist
+source=$1 program=$2 dist=$1/build/dist pictures=$1/build/release_pictures
 work=$(mktemp -d)
 trap 'jobs -p | xargs -r kill; rm -rf --one-file-system "$work"' EXIT
+# shellcheck source=tests/install/screen.sh
+source "$source/tests/install/screen.sh"
 fail() { echo "release_test: $*" >&2; exit 1; }
 version=$("$program" --version | cut -d' ' -f2)
 root=$work/root home=$work/root/home/user prefix="/home/user/any folder"
@@ -20,16 +22,6 @@ bare() {
 agrees() {
   bare nines "$@" >"$work/actual"
   (cd "$work" && "$program" "$@") | diff - "$work/actual" || fail "nines $* differs"
-}
-
-# eventually COMMAND…: repeats it until it succeeds.
-eventually() {
-  for _ in {1..100}; do
-    if "$@" >/dev/null; then return; fi
-    sleep 2
-  done
-  import -window root "$pictures/failure.png"
-  fail "$*: never succeeded; nines-gui said: $(cat "$work/gui.log")"
 }
 
 # refuses WORDS COMMAND…
@@ -68,7 +60,7 @@ refuses 'install the package graphviz' nines spof checkout --svg spof.svg
 refuses 'install Open MPI or MPICH' PMI_SIZE=2 nines study run how-many-web-servers
 
 echo "== the archive with the GUI"
-gui="/home/user/GUI 폴더" pictures=$source/build/release_pictures
+gui="/home/user/GUI 폴더"
 mkdir -p "$root$gui" "$pictures"
 tar -xzf "$dist/nines-gui-$version-linux-x86_64.tar.gz" -C "$root$gui" --strip-components=1
 for package in qt6-main qt6-charts font-ttf-noto-cjk libstdcxx sleef; do
@@ -78,19 +70,7 @@ newest=$(find "$root$gui" -type f \( -name '*.so*' -o -path '*/libexec/nines*' \
   -exec objdump -p {} + | grep -oE 'GLIBC_[0-9.]+' | sort -V | tail -n 1)
 printf '%s\n' "$newest" GLIBC_2.28 | sort -V --check || fail "a symbol of the GUI needs $newest"
 
-Xvfb -displayfd 3 -screen 0 1366x768x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
-eventually test -s "$work/display"
-DISPLAY=:$(<"$work/display")
-export DISPLAY
-openbox --startup "touch $work/ready" & # a window that opens sooner may stay hidden
-eventually test -e "$work/ready"
-
-# shows PICTURE LANGUAGE WORDS: text recognition finds the words on the screen.
-shows() {
-  import -window root "$pictures/$1.png"
-  convert "$pictures/$1.png" -resize 200% png:- |
-    OMP_THREAD_LIMIT=1 tesseract - - -l "$2" --psm 11 2>/dev/null | tr -d ' ' | grep -F "${3// /}"
-}
+start_screen
 
 # open_window LOCALE FILE [VARIABLE=VALUE…]
 open_window() {

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <random>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -42,8 +42,11 @@ inline std::string sanitized_test_param_name(
 class TempDir {
  public:
   TempDir() {
-    std::string name = (std::filesystem::path(testing::TempDir()) / "nines-test-XXXXXX").string();
-    path_ = mkdtemp(name.data());
+    std::random_device entropy;
+    do {
+      path_ =
+          std::filesystem::path(testing::TempDir()) / ("nines-test-" + std::to_string(entropy()));
+    } while (!std::filesystem::create_directory(path_));
   }
   ~TempDir() {
     std::error_code error;

@@ -6,8 +6,7 @@
 #include <stdexcept>
 #include <system_error>
 
-#include <dlfcn.h>
-
+#include "engine/platform/process.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
@@ -17,27 +16,19 @@ std::filesystem::path bundled_topologies_folder() {
   return find_data_folder("NINES_LIBRARY", "topologies/library");
 }
 
-/// Returns the folder of the program or shared library that this code is linked into.
-std::filesystem::path folder_of_this_binary() {
-  static const char kAddressInThisBinary = 0;
-  Dl_info info{};
-  if (dladdr(&kAddressInThisBinary, &info) == 0 || info.dli_fname == nullptr) return {};
-  return std::filesystem::path(info.dli_fname).parent_path();
-}
-
 }  // namespace
 
 std::filesystem::path find_data_folder(const char* env_variable, const char* folder) {
   namespace fs = std::filesystem;
   if (const char* override_path = std::getenv(env_variable)) return override_path;
   std::error_code error;
-  const fs::path program = fs::read_symlink("/proc/self/exe", error);
   // Search order: relative to the executable (a relocated installation), beside the Python module
-  // (pip), the source tree (a development build), then the configured prefix (another program that
-  // links to nines).
-  for (const fs::path& root : {program.parent_path().parent_path() / NINES_DATA_FOLDER,
-                               folder_of_this_binary() / "nines_data",
-                               fs::path(NINES_SOURCE_DIRECTORY), fs::path(NINES_DATA_DIRECTORY)}) {
+  // (pip) or the Windows programs, the source tree (a development build), then the configured
+  // prefix (another program that links to nines).
+  for (const fs::path& root :
+       {platform::path_of_this_program().parent_path().parent_path() / NINES_DATA_FOLDER,
+        platform::path_of_this_binary().parent_path() / "nines_data",
+        fs::path(NINES_SOURCE_DIRECTORY), fs::path(NINES_DATA_DIRECTORY)}) {
     if (fs::is_directory(root / folder, error)) return root / folder;
   }
   return fs::path(NINES_DATA_DIRECTORY) / folder;

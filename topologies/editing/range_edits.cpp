@@ -59,9 +59,9 @@ std::string resized_name(const std::string& key, const YamlValue& size) {
   const std::optional<double> count = parse_count(size.text).value;
   if (!count || *count < 1 || *count > kMaxComponents || std::ranges::count(key, '[') > 1)
     return {};
-  const long first = std::stol(key.substr(key.find('[') + 1));
+  const std::int64_t first = std::stoll(key.substr(key.find('[') + 1));
   return fmt::format("{}{}{}", key.substr(0, key.find("..", key.find('[')) + 2),
-                     first + static_cast<long>(*count) - 1, key.substr(key.find(']')));
+                     first + static_cast<std::int64_t>(*count) - 1, key.substr(key.find(']')));
 }
 
 void rename_everywhere(YamlValue& node, const std::string& from, const std::string& to) {

@@ -96,7 +96,7 @@ class ConfigFileCollector {
       } else if (std::filesystem::exists(status)) {
         add_file(entry.string(), true);
       } else {
-        result_.broken_links.push_back(entry.filename());
+        result_.broken_links.push_back(entry.filename().string());
       }
     }
   }

@@ -6,6 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/files.hpp"
 #include "topologies/importing/common/wording.hpp"
 #include "topologies/importing/config_files.hpp"
 #include "topologies/importing/haproxy/haproxy.hpp"
@@ -56,7 +57,8 @@ std::vector<Message> describe_skipped_files(const std::vector<ConfigFile>& files
   for (const ConfigFile& file : files) {
     if (!is_importable(file.format) && file.format != InputFormat::empty &&
         file.format != InputFormat::topology)
-      names_by_format[file.format].push_back(std::filesystem::path(file.source.path()).filename());
+      names_by_format[file.format].push_back(
+          std::filesystem::path(file.source.path()).filename().string());
   }
   std::vector<Message> items;
   items.reserve(names_by_format.size());
@@ -168,16 +170,12 @@ LoadResult load_imported_topology(const ImportResult& imported,
 }
 
 std::string imported_topology_name(const std::string& path) {
-  if (is_pipe_path(path)) return "stdin";
+  if (platform::is_pipe_path(path)) return "stdin";
   std::error_code error;
-  if (!std::filesystem::is_directory(path, error)) return std::filesystem::path(path).stem();
-  const std::string name = std::filesystem::canonical(path, error).filename();
+  if (!std::filesystem::is_directory(path, error))
+    return std::filesystem::path(path).stem().string();
+  const std::string name = std::filesystem::canonical(path, error).filename().string();
   return name.empty() ? "root" : name;
-}
-
-bool is_pipe_path(std::string_view path) {
-  return path == "-" || path == "/dev/stdin" || path.starts_with("/dev/fd/") ||
-         path.starts_with("/proc/self/fd/");
 }
 
 }  // namespace nines

@@ -32,7 +32,4 @@ LoadResult load_imported_topology(const ImportResult& imported,
 /// Returns a name for the topology of a file or folder: "shop" for "shop.yaml" or "deploy/shop/".
 std::string imported_topology_name(const std::string& path);
 
-/// True for "-" and for the paths that a shell gives to pipes, which cannot be opened again.
-bool is_pipe_path(std::string_view path);
-
 }  // namespace nines

@@ -68,8 +68,8 @@ std::optional<ArrayScheme> parse_scheme(const std::string& text) {
       make_regex("([1-9][0-9]?) *(?:[+] *([1-9][0-9]?)|copies|copy|replicas|x|×)");
   std::smatch match;
   if (!std::regex_match(text, match, kForm)) return std::nullopt;
-  const std::size_t number = std::stoul(match[1]);
-  return match[2].matched ? ArrayScheme{number, std::stoul(match[2])} : ArrayScheme{1, number - 1};
+  const std::size_t number = std::stoull(match[1]);
+  return match[2].matched ? ArrayScheme{number, std::stoull(match[2])} : ArrayScheme{1, number - 1};
 }
 
 /// A quote without a price would win as free, and one without a limit would seem to hold anything.
@@ -118,7 +118,7 @@ std::optional<OpenRange> OpenRange::parse(const std::string& text) {
   std::smatch match;
   if (!text.contains("..]") || !std::regex_match(text, match, kForm)) return std::nullopt;
   const std::string first = match[2];
-  return OpenRange{match[1], std::stoul(first), first.starts_with('0') ? first.size() : 0,
+  return OpenRange{match[1], std::stoull(first), first.starts_with('0') ? first.size() : 0,
                    match[3]};
 }
 
@@ -141,7 +141,7 @@ bool OpenRange::has_member(const std::string& component) const {
   const std::string number =
       component.substr(prefix.size(), component.size() - prefix.size() - suffix.size());
   return number.size() < 10 && number.find_first_not_of("0123456789") == std::string::npos &&
-         std::stoul(number) >= first;
+         std::stoull(number) >= first;
 }
 
 std::vector<OpenRange> find_open_ranges(const YamlValue& root) {

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/subprocess.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/process.hpp"
 
 namespace nines {
 namespace {
@@ -212,13 +212,13 @@ std::string format_dot(const Topology& topology, const std::vector<std::size_t>&
 }
 
 std::string render_svg(const std::string& dot) {
-  const std::optional<std::string> program = find_program_on_path("dot");
+  const std::optional<std::string> program = platform::find_program_on_path("dot");
   if (!program) {
     throw std::runtime_error(
         "cannot load Graphviz: its program `dot` is not on the PATH\n"
         "hint: install the package graphviz, or use --dot to print the diagram as text");
   }
-  const std::optional<std::string> svg = read_program_output(*program, "-Tsvg", dot);
+  const std::optional<std::string> svg = platform::read_program_output(*program, "-Tsvg", dot);
   if (!svg) throw std::runtime_error(*program + ": Graphviz could not draw the diagram");
   return *svg;
 }

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/platform/files.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/sweeps/design_cache.hpp"
@@ -93,7 +94,7 @@ std::vector<ComparedSide> load_several_arguments(const InputOptions& options) {
     if (const auto* const baseline = std::get_if<ImportResult>(&sides.front().read))
       import.earlier_addresses = baseline->address_variables;
   }
-  if (sides.size() == 2 && std::ranges::all_of(options.files, is_pipe_path)) {
+  if (sides.size() == 2 && std::ranges::all_of(options.files, platform::is_pipe_path)) {
     sides[0].name = "before";
     sides[1].name = "after";
   }

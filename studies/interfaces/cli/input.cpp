@@ -7,7 +7,9 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/interfaces/cli/heap.hpp"
+#include "engine/platform/files.hpp"
+#include "engine/platform/resources.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/json/parts_json.hpp"
@@ -30,7 +32,7 @@ void reserve_heap_for_file(const std::string& path) {
   constexpr std::uintmax_t kHeapBytesPerFileByte = 80;
   std::error_code size_error;  // set if the input has no size, e.g. a pipe
   const std::uintmax_t bytes = std::filesystem::file_size(path, size_error);
-  if (!size_error) reserve_heap(kHeapBytesPerFileByte * bytes);
+  if (!size_error) platform::reserve_heap(kHeapBytesPerFileByte * bytes);
 }
 
 /// Rejects `nines run a.yaml b.yaml` for topologies as a usage error rather than as bad input.
@@ -176,20 +178,22 @@ LoadedInput load_input_to_change(const InputOptions& options) {
 
 std::string what_if_arguments_text(const WhatIf& what_if) {
   std::string out;
-  for (const std::string& text : what_if.assignments) out += " --set " + shell_quote(text);
-  for (const std::string& name : what_if.removals) out += " --without " + shell_quote(name);
+  for (const std::string& text : what_if.assignments)
+    out += " --set " + platform::shell_quote(text);
+  for (const std::string& name : what_if.removals)
+    out += " --without " + platform::shell_quote(name);
   return out;
 }
 
 std::string input_arguments_text(const InputOptions& options) {
-  const bool has_one_pipe = std::ranges::count_if(options.files, is_pipe_path) == 1;
+  const bool has_one_pipe = std::ranges::count_if(options.files, platform::is_pipe_path) == 1;
   std::string out = join(options.files, " ", [&](const std::string& path) {
-    return !is_pipe_path(path) ? shell_quote_path(path) : has_one_pipe ? "-" : "FILE";
+    return !platform::is_pipe_path(path) ? shell_quote_path(path) : has_one_pipe ? "-" : "FILE";
   });
   const ImportOptions& import = options.import;
   if (import.node_count != 0) out += fmt::format(" --nodes {}", import.node_count);
   if (import.zone_count != 0) out += fmt::format(" --zones {}", import.zone_count);
-  for (const std::string& entry : import.entries) out += " --entry " + shell_quote(entry);
+  for (const std::string& entry : import.entries) out += " --entry " + platform::shell_quote(entry);
   return out + what_if_arguments_text(options.what_if);
 }
 

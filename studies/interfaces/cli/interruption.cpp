@@ -1,13 +1,9 @@
 #include "studies/interfaces/cli/interruption.hpp"
 
-#include <cmath>
-#include <csignal>
+#include <chrono>
 #include <cstdlib>
-#include <ctime>
-#include <string_view>
 
-#include <unistd.h>
-
+#include "engine/platform/signals.hpp"
 #include "studies/interfaces/cli/options.hpp"
 
 namespace nines::cli {
@@ -22,30 +18,15 @@ std::atomic<bool> g_interrupted = false;
 std::atomic<int> g_exit_code = 0;
 std::atomic<bool> g_graceful_stop = false;
 std::atomic<double> g_stop_requested_at_s = 0.0;
-timer_t g_alarm_timer{};
 
 // Signal handlers call the functions below, so they must be async-signal-safe (signal-safety(7)).
 
 double monotonic_now_s() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return static_cast<double>(now.tv_sec) + 1e-9 * static_cast<double>(now.tv_nsec);
-}
-
-void set_alarm(double seconds) {
-  itimerspec timer_spec{};
-  timer_spec.it_value.tv_sec = static_cast<time_t>(seconds);
-  timer_spec.it_value.tv_nsec =
-      static_cast<long>(1e9 * (seconds - static_cast<double>(timer_spec.it_value.tv_sec)));
-  timer_settime(g_alarm_timer, 0, &timer_spec, nullptr);
-}
-
-void write_to_stderr(std::string_view text) {
-  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, text.data(), text.size());
+  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
 [[noreturn]] void exit_immediately() {
-  write_to_stderr("\n");
+  platform::write_to_stderr("\n");
   print_stop_notice(PartialResult::none);
   std::_Exit(g_exit_code);
 }
@@ -54,7 +35,7 @@ void request_stop(int exit_code) {
   g_stop_requested_at_s = monotonic_now_s();
   g_exit_code = exit_code;
   g_interrupted = true;
-  set_alarm(kForcedExitDelay_s);
+  platform::set_alarm(kForcedExitDelay_s);
 }
 
 void on_signal(int signal) {
@@ -65,8 +46,8 @@ void on_signal(int signal) {
   }
 }
 
-/// Handles SIGALRM: either the time limit has expired, or the forced exit is due.
-void on_alarm(int /*signal*/) {
+/// Either the time limit has expired, or the forced exit is due.
+void on_alarm() {
   if (!g_interrupted) {
     request_stop(kCouldNotFinish);
   } else if (!g_graceful_stop) {
@@ -83,22 +64,17 @@ std::string stop_reason() { return g_exit_code == kCouldNotFinish ? "time" : "in
 void print_stop_notice(PartialResult result) {
   const bool is_at_time_limit = g_exit_code == kCouldNotFinish;
   if (result == PartialResult::written) {
-    if (is_at_time_limit) write_to_stderr("nines: stopped at the time limit\n");
+    if (is_at_time_limit) platform::write_to_stderr("nines: stopped at the time limit\n");
     return;
   }
-  write_to_stderr(is_at_time_limit
-                      ? "nines: stopped at the time limit before the result was written\n"
-                      : "nines: stopped before the result was written\n");
+  platform::write_to_stderr(is_at_time_limit
+                                ? "nines: stopped at the time limit before the result was written\n"
+                                : "nines: stopped before the result was written\n");
 }
 
 void install_signal_handlers() {
   static_assert(std::atomic<double>::is_always_lock_free);
-  timer_create(CLOCK_MONOTONIC, nullptr, &g_alarm_timer);  // the timer raises SIGALRM
-  std::signal(SIGALRM, on_alarm);
-  std::signal(SIGINT, on_signal);
-  std::signal(SIGTERM, on_signal);
-  // If SIGHUP was ignored at start-up, as under nohup(1), keep ignoring it.
-  if (std::signal(SIGHUP, on_signal) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
+  platform::install_signal_handlers(on_signal, on_alarm);
 }
 
 void request_interruption() {
@@ -106,7 +82,7 @@ void request_interruption() {
 }
 
 void cancel_pending_forced_exit() {
-  if (g_interrupted) set_alarm(0.0);  // 0 disarms the timer
+  if (g_interrupted) platform::set_alarm(0.0);  // 0 disarms the timer
 }
 
 void disable_forced_exit() { g_graceful_stop = true; }
@@ -114,7 +90,9 @@ void disable_forced_exit() { g_graceful_stop = true; }
 void add_time_limit_option(Command& command) {
   command.add_option(
       "--time-limit",
-      [](const std::string& text) { set_alarm(parse_duration_option("--time-limit", text)); },
+      [](const std::string& text) {
+        platform::set_alarm(parse_duration_option("--time-limit", text));
+      },
       "Wall-clock time after which to stop with exit code 4. Default: no limit");
 }
 

@@ -7,6 +7,7 @@
 #include "engine/base/interrupted.hpp"
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/options.hpp"
 #include "studies/report/format/output.hpp"
@@ -197,7 +198,7 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
   }
   // Grades that are redirected to a file go to a spreadsheet.
   const std::string grades = report::grades_csv(submissions);
-  report::print_stdout(std::filesystem::is_regular_file("/dev/stdout")
+  report::print_stdout(platform::is_regular_file(stdout)
                            ? report::with_byte_order_mark_unless_ascii(grades)
                            : grades);
   return exit_code;

@@ -4,10 +4,8 @@
 #include <string_view>
 #include <utility>
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/interfaces/cli/command.hpp"
 #include "studies/interfaces/cli/interruption.hpp"
 #include "studies/interfaces/cli/lesson.hpp"
@@ -18,14 +16,6 @@
 
 namespace nines::cli {
 namespace {
-
-/// Opens /dev/null read-only on each closed standard descriptor. Otherwise the next file opened
-/// would take that number and receive our output (stdio(3)); this way, writes fail visibly.
-void reserve_standard_descriptors() {
-  for (const int descriptor : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-    if (fcntl(descriptor, F_GETFD) < 0) open("/dev/null", O_RDONLY);
-  }
-}
 
 /// Adds only the command that `first_word` names, because adding all takes as long as loading a
 /// small topology. Help, errors, `schema --manual` and `completion` need all commands.
@@ -49,7 +39,8 @@ void add_commands(Command& program, std::string_view first_word) {
 }
 
 int run_program(int argc, char** argv) {
-  reserve_standard_descriptors();
+  platform::prepare_standard_streams();
+  command_line_arguments().assign(argv + 1, argv + argc);
   install_signal_handlers();
   CommandLine command_line(
       "nines",

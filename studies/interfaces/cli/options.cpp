@@ -2,13 +2,13 @@
 
 #include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
 #include "studies/report/page/renderers.hpp"
@@ -29,17 +29,14 @@ double parse_positive_quantity(const std::string& name, const std::string& text,
 
 }  // namespace
 
-std::vector<std::string> command_line_arguments() {
-  std::ifstream file("/proc/self/cmdline", std::ios::binary);
-  std::vector<std::string> words;
-  std::string word;
-  for (std::getline(file, word, '\0'); std::getline(file, word, '\0');) words.push_back(word);
+std::vector<std::string>& command_line_arguments() {
+  static std::vector<std::string> words;
   return words;
 }
 
 std::string command_line_text() {
   std::string out = "nines";
-  for (const std::string& word : command_line_arguments()) out += " " + shell_quote(word);
+  for (const std::string& word : command_line_arguments()) out += " " + platform::shell_quote(word);
   return out;
 }
 

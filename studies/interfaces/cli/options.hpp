@@ -22,8 +22,8 @@ enum ExitCode : int {
   kTerminated = 143,
 };
 
-/// Returns the arguments of this process, without the name of the program.
-std::vector<std::string> command_line_arguments();
+/// Returns the arguments of this process, without the name of the program. `main` sets them.
+std::vector<std::string>& command_line_arguments();
 /// Returns the command line of this process, shell-quoted and starting with "nines".
 std::string command_line_text();
 

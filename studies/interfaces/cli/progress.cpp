@@ -7,10 +7,9 @@
 #include <cstdlib>
 #include <mutex>
 
-#include <unistd.h>
-
 #include <fmt/format.h>
 
+#include "engine/platform/terminal.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/text.hpp"
 
@@ -20,14 +19,14 @@ namespace {
 bool is_progress_wanted(const report::OutputOptions& output) {
   const char* const variable = std::getenv("NINES_PROGRESS");
   const std::string_view choice = variable != nullptr ? variable : "";
-  return choice == "always" || (choice != "never" && !output.quiet && isatty(STDERR_FILENO) != 0);
+  return choice == "always" ||
+         (choice != "never" && !output.quiet && platform::is_terminal(stderr));
 }
 
 }  // namespace
 
 StatusLine::StatusLine(const report::OutputOptions& output)
-    : is_enabled_(is_progress_wanted(output)),
-      style_(report::wants_color(output.color, STDERR_FILENO)) {}
+    : is_enabled_(is_progress_wanted(output)), style_(report::wants_color(output.color, stderr)) {}
 
 StatusLine::StatusLine(const report::OutputOptions& output, std::string activity)
     : StatusLine(output) {

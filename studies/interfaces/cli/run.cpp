@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/interfaces/cli/check.hpp"
 #include "studies/interfaces/cli/history.hpp"
 #include "studies/interfaces/cli/input.hpp"
@@ -95,7 +96,7 @@ report::RunSummaryText summarise(const RunOptions& options, const LoadedInput& i
   report::SummaryOptions summary{
       .language = options.output.language,
       .input_arguments = input_arguments_text(options.input),
-      .horizon_argument = options.horizon.empty() ? "" : shell_quote(options.horizon),
+      .horizon_argument = options.horizon.empty() ? "" : platform::shell_quote(options.horizon),
       .what_if_flags_text = join(changes, " "),
       .medium = medium,
       .length = is_brief ? report::SummaryLength::brief : report::SummaryLength::full,

@@ -4,8 +4,6 @@
 #include <cstdio>
 #include <filesystem>
 
-#include <unistd.h>
-
 #include <fmt/format.h>
 
 #include "engine/base/json.hpp"
@@ -111,7 +109,8 @@ class StudyProgressPrinter {
 
 /// Returns `name` if it is a path, else the path of the library study of that name, or throws.
 std::string resolve_study_path(const std::string& name) {
-  if (name == "-" || ::access(name.c_str(), F_OK) == 0 || name.contains('/') ||
+  std::error_code error;
+  if (name == "-" || std::filesystem::exists(name, error) || name.contains('/') ||
       name.ends_with(".yaml") || name.ends_with(".json")) {
     return name;
   }
@@ -264,7 +263,7 @@ StudyWithStore open_or_create_store(const StudyOptions& options) {
   if (!loaded || !has_valid_design(*loaded, options.output)) return {};
   const std::string path =
       options.store_path.empty() ? loaded->study->name + ".db" : options.store_path;
-  if (::access(path.c_str(), F_OK) == 0) {
+  if (std::error_code error; std::filesystem::exists(path, error)) {
     return is_revision_of_stored_study(options, path, *loaded)
                ? open_store_for_revised_study(options, path, std::move(*loaded))
                : open_store_to_resume(options, path);

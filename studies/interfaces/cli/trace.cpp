@@ -33,8 +33,8 @@ std::string format_simulated_time(double t_s) {
   const int hours = static_cast<int>(time_of_day_s / 3600.0);
   const int minutes = static_cast<int>((time_of_day_s - hours * 3600.0) / 60.0);
   const double seconds = time_of_day_s - hours * 3600.0 - minutes * 60.0;
-  return fmt::format("day {:>4}  {:02}:{:02}:{:06.3f}", static_cast<long>(day) + 1, hours, minutes,
-                     std::floor(seconds * 1000.0) / 1000.0);
+  return fmt::format("day {:>4}  {:02}:{:02}:{:06.3f}", static_cast<std::int64_t>(day) + 1, hours,
+                     minutes, std::floor(seconds * 1000.0) / 1000.0);
 }
 
 /// Describes the start of a downtime phase whose name alone is unclear; "" for other lines.

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include <fmt/format.h>
+#include <boost/algorithm/string/predicate.hpp>
 
 #include "engine/base/lists.hpp"
 #include "topologies/editing/changes/generator.hpp"
@@ -143,7 +144,7 @@ void add_lots_in_free_bays(const StockModel& model, const std::vector<std::size_
     for (const std::size_t host : round) names.push_back(model.name_of_host(host));
     const bool continues_last = lots.size() > lots_before &&
                                 lots.back().count % lots.back().hosts.size() == 0 &&
-                                std::ranges::starts_with(lots.back().hosts, names);
+                                boost::starts_with(lots.back().hosts, names);
     if (!continues_last) lots.push_back({0, month, names});
     lots.back().count += names.size();
   }

@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "topologies/editing/changes/differences.hpp"
 #include "topologies/editing/operations/alternatives.hpp"
 #include "topologies/editing/operations/element_entries.hpp"
@@ -28,9 +29,9 @@ std::string edit_text(const LoadResult& file, const LoadResult& changed) {
   }
   std::vector<std::string> words;
   for (const std::string& text : what_if->assignments)
-    words.push_back("--set " + shell_quote(text));
+    words.push_back("--set " + platform::shell_quote(text));
   for (const std::string& name : what_if->removals)
-    words.push_back("--without " + shell_quote(name));
+    words.push_back("--without " + platform::shell_quote(name));
   return join(words, " ");
 }
 

@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/records/event_kinds.hpp"
 #include "studies/records/statuses.hpp"
 
@@ -30,7 +31,7 @@ std::string reason_to_leave_out(const RecordTable& table, std::size_t row,
     if (!is_planned && !marks_void_ticket(*column, text)) continue;
     return without_control_characters(fmt::format("left out, {} (--where {} keeps it)",
                                                   is_planned ? "planned work" : "no outage",
-                                                  shell_quote(column->name + "=*")));
+                                                  platform::shell_quote(column->name + "=*")));
   }
   return "";
 }
@@ -46,7 +47,7 @@ void warn_of_mentions(RecordTable& table, const RecordColumn& column,
     table.diagnostics.add_row_warning(
         span, "counted as failures, but may be planned work or tests",
         fmt::format("--where {} leaves out the first; * matches any text",
-                    without_control_characters(shell_quote(filter))));
+                    without_control_characters(platform::shell_quote(filter))));
   }
 }
 

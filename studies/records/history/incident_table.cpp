@@ -10,6 +10,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/records/date_reader.hpp"
 #include "studies/records/duration_reader.hpp"
 #include "studies/records/history/incident_filter.hpp"
@@ -53,8 +54,8 @@ void ask_for_outage_columns(RecordTable& table, const OutageColumns& found) {
   std::string options;
   auto next = dates.begin();
   const auto suggest = [&](const char* option) {
-    options +=
-        fmt::format(" {} {}", option, next == dates.end() ? "NAME" : shell_quote((*next++)->name));
+    options += fmt::format(" {} {}", option,
+                           next == dates.end() ? "NAME" : platform::shell_quote((*next++)->name));
   };
   if (found.start == nullptr) suggest("--start-column");
   if (found.end == nullptr && found.duration == nullptr)
@@ -162,7 +163,7 @@ class IncidentTableReader {
         return table_.diagnostics.add_error(
             start.span, "this row has no start",
             fmt::format("fill it in, or leave all such rows out with --where {}",
-                        shell_quote(times_.start->name + "!=")));
+                        platform::shell_quote(times_.start->name + "!=")));
       }
       const std::optional<double> begin_s = dates.read_s(row, *times_.start);
       if (!begin_s) continue;
@@ -188,7 +189,8 @@ class IncidentTableReader {
           table_.cell(row, *times_.duration).span,
           fmt::format("'{}' is not the time from start to end", times_.duration->name),
           fmt::format("add --duration-column {} to use it, or --end-column {}",
-                      shell_quote(times_.duration->name), shell_quote(times_.end->name)));
+                      platform::shell_quote(times_.duration->name),
+                      platform::shell_quote(times_.end->name)));
     }
     return Period{begin_s, *end_s};
   }

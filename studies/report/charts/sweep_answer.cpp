@@ -4,6 +4,8 @@
 #include <ranges>
 #include <vector>
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "engine/base/lists.hpp"
 #include "studies/report/format/text.hpp"
 
@@ -55,11 +57,11 @@ class SweepAnswerWriter {
     const auto met = designs_ | std::views::filter(is_met) | std::ranges::to<std::vector>();
     if (met.empty()) return i18n_("None of these designs is shown to meet the objectives.");
     if (met.size() == designs_.size()) return i18n_("All of these designs meet the objectives.");
-    if (is_one_curve_ && std::ranges::ends_with(designs_, met)) {
+    if (is_one_curve_ && boost::ends_with(designs_, met)) {
       return i18n_("The objectives are met if {0} is {1} or more.", factor().display_name(),
                    level_of(met.front()));
     }
-    if (is_one_curve_ && std::ranges::starts_with(designs_, met)) {
+    if (is_one_curve_ && boost::starts_with(designs_, met)) {
       return i18n_("The objectives are met if {0} is {1} or less.", factor().display_name(),
                    level_of(met.back()));
     }

@@ -1,22 +1,19 @@
 #include "studies/report/format/output_file.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstdio>
-#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <utility>
 
-#include <sys/xattr.h>
-#include <unistd.h>
-
 #include <fmt/format.h>
 
 #include "engine/base/hash.hpp"
 #include "engine/base/message.hpp"
+#include "engine/platform/files.hpp"
+#include "engine/platform/process.hpp"
 #include "studies/report/format/output.hpp"
 #include "studies/report/format/output_options.hpp"
 #include "topologies/editing/text/yaml_text.hpp"
@@ -27,7 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kStampAttribute = "user.nines.stamp";
+constexpr const char* kStampAttribute = "nines.stamp";
 constexpr std::string_view kStampWords = "nines replaces this file only while it is unedited: ";
 
 /// The first extension of a format is its usual one.
@@ -61,9 +58,8 @@ std::string with_stamp_as_comment(std::string text, OutputKind kind) {
                      line_ending);
 }
 
-[[noreturn]] void throw_cannot_write(const std::string& path, int error_number) {
-  throw Error<std::runtime_error>(
-      Message("{}: cannot be written: {}", path, std::string(std::strerror(error_number))));
+[[noreturn]] void throw_cannot_write(const std::string& path, std::error_code error) {
+  throw Error<std::runtime_error>(Message("{}: cannot be written: {}", path, error.message()));
 }
 
 void check_extension(const std::string& path, FileFormat format) {
@@ -92,7 +88,8 @@ void write_file(const std::string& file_name, const std::string& text,
       file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
   const int write_errno = errno;
   const bool closed = file != nullptr && std::fclose(file) == 0;
-  if (!written || !closed) throw_cannot_write(display_path, written ? errno : write_errno);
+  if (!written || !closed)
+    throw_cannot_write(display_path, {written ? errno : write_errno, std::generic_category()});
 }
 
 /// Goes through a temporary file and a rename, where possible.
@@ -100,9 +97,11 @@ void replace_file(const std::string& path, const std::string& text) {
   std::error_code error;
   const fs::file_status status = fs::status(path, error);
   // Resolve symlinks, so that the rename replaces the target file and not the link.
-  const fs::path target = fs::weakly_canonical(fs::absolute(path));
-  if (::access(target.parent_path().c_str(), W_OK) != 0) return write_file(path, text, path);
-  const std::string temp_path = fmt::format("{}.{}", target.string(), ::getpid());
+  const fs::path target =
+      fs::is_symlink(path, error) ? fs::weakly_canonical(path) : fs::absolute(path);
+  if (platform::write_access_error(target.parent_path().string()))
+    return write_file(path, text, path);
+  const std::string temp_path = fmt::format("{}.{}", target.string(), platform::process_id());
   try {
     write_file(temp_path, text, path);
     if (fs::exists(status)) fs::permissions(temp_path, status.permissions());
@@ -120,9 +119,7 @@ bool is_unedited_output(const std::string& path, OutputKind kind) {
   std::erase(text, '\r');
   if (!kind.is_stamped) return false;
   if (has_comments(kind.format)) return text == with_stamp_as_comment(text, kind);
-  std::array<char, 16> stamp{};
-  return getxattr(path.c_str(), kStampAttribute, stamp.data(), stamp.size()) > 0 &&
-         std::string_view(stamp.data(), stamp.size()) == stamp_of(std::move(text), kind);
+  return platform::read_attribute(path, kStampAttribute) == stamp_of(std::move(text), kind);
 }
 
 }  // namespace
@@ -159,7 +156,8 @@ void check_output(const std::string& path, OutputKind kind, Overwrite overwrite,
   if (overwrite != Overwrite::forced) check_extension(path, kind.format);
   const fs::path written =
       fs::exists(path, error) ? fs::path(path) : fs::absolute(path).parent_path();
-  if (::access(written.c_str(), W_OK) != 0) throw_cannot_write(path, errno);
+  if (const auto denied = platform::write_access_error(written.string()))
+    throw_cannot_write(path, denied);
 }
 
 OutputFile::OutputFile(std::string path, OutputKind kind, Overwrite overwrite,
@@ -180,8 +178,7 @@ void OutputFile::write(std::string text) const {
   replace_file(path_, text);
   if (has_comment || !kind_.is_stamped) return;
   // If this fails, the next output to this file is refused, which loses nothing.
-  const std::string stamp = stamp_of(std::move(text), kind_);
-  setxattr(path_.c_str(), kStampAttribute, stamp.data(), stamp.size(), 0);
+  platform::write_attribute(path_, kStampAttribute, stamp_of(std::move(text), kind_));
 }
 
 }  // namespace nines::report

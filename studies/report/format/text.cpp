@@ -6,11 +6,10 @@
 #include <cstdlib>
 #include <string_view>
 
-#include <unistd.h>
-
 #include <fmt/format.h>
 
 #include "engine/base/utf8.hpp"
+#include "engine/platform/terminal.hpp"
 #include "models/declarations/units.hpp"
 #include "studies/simulation/estimate/estimates.hpp"
 #include "studies/sweeps/mpi_session.hpp"
@@ -31,17 +30,16 @@ std::string without_ansi_escapes(const std::string& text) {
 
 }  // namespace
 
-AnsiStyle::AnsiStyle(const OutputOptions& options)
-    : enabled_(wants_color(options.color, STDOUT_FILENO)) {}
+AnsiStyle::AnsiStyle(const OutputOptions& options) : enabled_(wants_color(options.color, stdout)) {}
 
-bool wants_color(ColorChoice choice, int file_descriptor) {
+bool wants_color(ColorChoice choice, std::FILE* stream) {
   if (choice != ColorChoice::automatic) return choice == ColorChoice::always;
   const char* no_color = std::getenv("NO_COLOR");
   if (no_color != nullptr && *no_color != '\0') return false;
   const char* term = std::getenv("TERM");
   if (term != nullptr && std::string_view(term) == "dumb") return false;
   // mpirun gives each rank a terminal, even if its own output goes to a file.
-  return isatty(file_descriptor) != 0 && !is_mpi_job();
+  return platform::is_terminal(stream) && !is_mpi_job();
 }
 
 std::string format_count(std::uint64_t count, const std::string& noun) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cmath>
+#include <cstdio>
 #include <string>
 #include <vector>
 
@@ -62,7 +63,7 @@ class AnsiStyle {
 
 /// True if output to `file_descriptor` should be coloured. With `ColorChoice::automatic`, it must
 /// be a terminal, NO_COLOR must be unset or empty, and TERM must not be "dumb".
-bool wants_color(ColorChoice choice, int file_descriptor);
+bool wants_color(ColorChoice choice, std::FILE* stream);
 
 /// Formats a duration with at most two units: "2 h 31 min", "41 s", "3.2 ms".
 std::string format_duration(double seconds);

@@ -4,6 +4,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/records/format.hpp"
 #include "studies/report/summary/exact_figures.hpp"
 
@@ -112,7 +113,7 @@ Page outage_history_page(const OutageHistoryFit& fit, Language language) {
   }
   const Listing options{join(mode, " \\\n", [&](const auto& p) {
     return "--set " +
-           shell_quote(fmt::format("{}.{}={}", fit.failure_mode_path, p.first, p.second));
+           platform::shell_quote(fmt::format("{}.{}={}", fit.failure_mode_path, p.first, p.second));
   })};
   page.add(
       Section{i18n("As options of `nines run`"), i18n("`--mode` changes the path")}.add(options));

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/platform/resources.hpp"
 #include "studies/report/charts/result_charts.hpp"
 #include "studies/report/diagram/topology_svg.hpp"
 #include "studies/report/page/renderers.hpp"
@@ -92,7 +93,7 @@ void add_diagram_and_charts(Page& page, const PurchaseReportFormatter& p,
 Section reproduction_section(const Localiser& i18n, const RunReportContent& content) {
   const auto code = [](const std::string& text) { return "`" + text + "`"; };
   Section section{i18n("How to reproduce it")};
-  section.add(LabelledLines{{i18n("Machine"), code(describe_this_machine())},
+  section.add(LabelledLines{{i18n("Machine"), code(platform::describe_this_machine())},
                             {i18n("Design hash"), code(content.topology->input_hash)},
                             {i18n("Program"), code(fmt::format("nines {}", version()))}});
   section.add(Listing{content.command});

@@ -8,6 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "studies/report/format/markdown.hpp"
 #include "topologies/importing/kubernetes/kubernetes.hpp"
 
@@ -187,7 +188,7 @@ bool was_stopped_early(const Comparison& comparison) {
 
 std::string with_way_to_accept(const Localiser& i18n, const CheckFinding& finding) {
   return i18n("{}; if that is intended, add {}", i18n(finding.text),
-              markdown_command("--accept " + shell_quote(finding.name)));
+              markdown_command("--accept " + platform::shell_quote(finding.name)));
 }
 
 std::vector<std::string> finding_sentences(const Localiser& i18n, const DesignOrigins& origins,

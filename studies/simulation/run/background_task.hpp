@@ -9,8 +9,8 @@
 #include <optional>
 #include <utility>
 
-#include "engine/base/cores.hpp"
 #include "engine/base/deadline.hpp"
+#include "engine/platform/resources.hpp"
 #include "studies/simulation/estimate/campaign.hpp"
 
 namespace nines {
@@ -23,7 +23,7 @@ class BackgroundTask {
   BackgroundTask(const Campaign& campaign, std::optional<double> time_limit_s,
                  std::function<Result(const std::atomic<bool>& cancelled)> work)
       : watchdog_(campaign.interrupted, time_limit_s) {
-    const unsigned threads = campaign.threads == 0 ? usable_cores() : campaign.threads;
+    const unsigned threads = campaign.threads == 0 ? platform::usable_cores() : campaign.threads;
     result_ = std::async(threads > 1 ? std::launch::async : std::launch::deferred, std::move(work),
                          std::cref(watchdog_.cancelled()));
   }

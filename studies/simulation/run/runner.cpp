@@ -6,8 +6,8 @@
 #include <exception>
 #include <mutex>
 
-#include "engine/base/cores.hpp"
 #include "engine/base/deadline.hpp"
+#include "engine/platform/resources.hpp"
 #include "engine/run/parallel_tasks.hpp"
 
 namespace nines {
@@ -159,7 +159,9 @@ class RoundRobinScheduler final : public RunBlockScheduler {
 }  // namespace
 
 unsigned Workers::thread_count() const {
-  return threads != 0 ? threads : source != nullptr ? source->worker_count() : usable_cores();
+  return threads != 0        ? threads
+         : source != nullptr ? source->worker_count()
+                             : platform::usable_cores();
 }
 
 bool run_scheduler(RunBlockScheduler& scheduler, const Workers& workers) {

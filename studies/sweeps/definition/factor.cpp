@@ -88,7 +88,7 @@ std::string interpolate_value(const LevelRange& range, double position) {
       range.is_logarithmic
           ? std::exp(std::log(from.value) + position * (std::log(to.value) - std::log(from.value)))
           : from.value + position * (to.value - from.value);
-  if (range.is_integer) return fmt::format("{}", std::lround(value));
+  if (range.is_integer) return fmt::format("{}", std::llround(value));
   if (position == 0.0) return range.from;
   if (position == 1.0) return range.to;
   if (from.dimension == Dimension::fraction && value > 0.5 && value < 1.0) {

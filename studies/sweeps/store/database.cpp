@@ -1,25 +1,16 @@
 #include "studies/sweeps/store/database.hpp"
 
-#include <array>
 #include <cctype>
-#include <cerrno>
 #include <cmath>
 #include <cstdlib>
-#include <cstring>
 #include <filesystem>
 #include <limits>
 #include <utility>
 
-#include <fcntl.h>
 #include <sqlite3.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <sys/statfs.h>
-#include <unistd.h>
 
 #include <fmt/format.h>
 
-#include "engine/base/lists.hpp"
 #include "studies/sweeps/store/store.hpp"
 
 namespace nines::store {
@@ -40,12 +31,6 @@ std::string resolve_links(const std::string& path) {
       "{}: another process is writing to it{}", path,
       has_sibling_tasks ? "\nhint: to run the tasks as one MPI job, start them with srun --mpi=pmix"
                         : ""));
-}
-
-/// Returns 0 if the type is not known.
-std::uint32_t file_system_type_of(const std::string& path) {
-  struct statfs fs_info {};
-  return statfs(path.c_str(), &fs_info) == 0 ? static_cast<std::uint32_t>(fs_info.f_type) : 0;
 }
 
 [[noreturn]] void throw_last_error(sqlite3* database, const std::string& path) {
@@ -117,46 +102,21 @@ void Statement::throw_on_sqlite_error(int code) {
   if (code != SQLITE_OK) throw_last_error(database_, path_);
 }
 
-WriterLock::WriterLock(const std::string& store_path)
-    : lock_file_path_(resolve_links(store_path) + ".lock") {
-  for (;;) {
-    fd_ = ::open(lock_file_path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-    if (fd_ < 0) {
-      throw StoreError(fmt::format("{}: cannot create its lock file in that folder: {}", store_path,
-                                   std::strerror(errno)));
-    }
-    if (flock(fd_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
-      ::close(fd_);
-      throw_locked_by_another_writer(store_path);
-    }
-    // The lock's previous holder may have removed the lock file between our open and our flock.
-    struct stat opened {};
-    struct stat on_disk {};
-    if (fstat(fd_, &opened) == 0 && stat(lock_file_path_.c_str(), &on_disk) == 0 &&
-        opened.st_ino == on_disk.st_ino) {
-      return;
-    }
-    ::close(fd_);
-  }
+WriterLock::WriterLock(const std::string& store_path) try
+    : lock_file_(resolve_links(store_path) + ".lock") {
+} catch (const platform::AlreadyLocked&) {
+  throw_locked_by_another_writer(store_path);
+} catch (const std::system_error& error) {
+  throw StoreError(fmt::format("{}: cannot create its lock file in that folder: {}", store_path,
+                               error.code().message()));
 }
 
 void WriterLock::lock_store(const std::string& store_path) {
-  store_fd_ = ::open(store_path.c_str(), O_RDWR | O_CLOEXEC);
-  if (store_fd_ < 0) return;  // SQLite reports why
-  // The byte is apart from those that SQLite locks ("Database File Format", "The Lock-Byte Page"),
-  // and past the end of any store, because SMB forbids access to a locked byte.
-  struct flock range {};
-  range.l_type = F_WRLCK;
-  range.l_start = off_t{1} << 62;
-  range.l_len = 1;
-  if (fcntl(store_fd_, F_OFD_SETLK, &range) != 0 && (errno == EAGAIN || errno == EACCES))
+  try {
+    store_lock_.emplace(store_path);  // SQLite reports why a file cannot be opened
+  } catch (const platform::AlreadyLocked&) {
     throw_locked_by_another_writer(store_path);
-}
-
-WriterLock::~WriterLock() {
-  if (store_fd_ >= 0) ::close(store_fd_);
-  if (::lseek(fd_, 0, SEEK_END) == 0) ::unlink(lock_file_path_.c_str());  // ours is empty
-  ::close(fd_);
+  }
 }
 
 Database::Database(std::string path, OpenMode mode) : path_(std::move(path)), mode_(mode) {
@@ -214,12 +174,12 @@ void Database::in_transaction(const std::function<void()>& work) const {
 
 void Database::choose_journal_mode() const {
   // A commit survives a process crash. A power cut may lose the last commits, and `resume` then
-  // simulates those blocks again. NORMAL is safe from corruption only in WAL mode, which not every
-  // file system allows (SQLite, "PRAGMA synchronous").
+  // simulates those blocks again. NORMAL is safe from corruption only in WAL mode, which needs
+  // memory that all connections share, and so a local disk (SQLite, "PRAGMA synchronous" and
+  // "WAL").
   bool uses_wal = false;
-  Statement mode = prepare(supports_write_ahead_log(file_system_type_of(path_))
-                               ? "PRAGMA journal_mode = WAL"
-                               : "PRAGMA journal_mode = DELETE");
+  Statement mode = prepare(platform::is_on_local_disk(path_) ? "PRAGMA journal_mode = WAL"
+                                                             : "PRAGMA journal_mode = DELETE");
   while (mode.step()) uses_wal = mode.column_text(0) == "wal";
   execute(uses_wal ? "PRAGMA synchronous = NORMAL" : "PRAGMA synchronous = FULL");
 }
@@ -288,26 +248,14 @@ void Database::check_integrity() {
 }
 
 bool Database::has_journal_file(const char* suffix) const {
-  struct stat journal {};
-  return stat((path_ + suffix).c_str(), &journal) == 0 && journal.st_size > 0;
-}
-
-bool supports_write_ahead_log(std::uint32_t file_system_type) {
-  // The log needs memory that all connections share (SQLite, "Write-Ahead Logging", "Overview").
-  // Network file systems, FUSE and the 9p of WSL do not guarantee that. The numbers are from
-  // statfs(2), and from the source of OpenZFS.
-  constexpr std::array<std::uint32_t, 7> kLocalFileSystems{0xEF53 /*ext2 to ext4*/,
-                                                           0x58465342 /*XFS*/,
-                                                           0x9123683E /*Btrfs*/,
-                                                           0x2FC12FC1 /*ZFS*/,
-                                                           0xF2F52010 /*F2FS*/,
-                                                           0x01021994 /*tmpfs*/,
-                                                           0x794C7630 /*overlayfs*/};
-  return contains(kLocalFileSystems, file_system_type);
+  std::error_code error;
+  return std::filesystem::file_size(path_ + suffix, error) > 0 && !error;
 }
 
 void remove_journals(const std::string& path) {
-  for (const char* suffix : {"-wal", "-shm", "-journal"}) ::unlink((path + suffix).c_str());
+  std::error_code ignored;
+  for (const char* suffix : {"-wal", "-shm", "-journal"})
+    std::filesystem::remove(path + suffix, ignored);
 }
 
 }  // namespace nines::store

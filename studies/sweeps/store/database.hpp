@@ -4,8 +4,11 @@
 #include <concepts>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
+
+#include "engine/platform/files.hpp"
 
 struct sqlite3;
 struct sqlite3_stmt;
@@ -63,17 +66,13 @@ class WriterLock {
  public:
   /// Throws StoreError if another process has the lock.
   explicit WriterLock(const std::string& store_path);
-  ~WriterLock();
-  WriterLock(const WriterLock&) = delete;
-  WriterLock& operator=(const WriterLock&) = delete;
 
   /// Locks the store itself. Throws StoreError if another process has done so under any name.
   void lock_store(const std::string& store_path);
 
  private:
-  std::string lock_file_path_;
-  int fd_ = -1;
-  int store_fd_ = -1;  ///< must outlive the connection: closing it drops SQLite's own locks
+  platform::LockFile lock_file_;
+  std::optional<platform::FileLock> store_lock_;  ///< must outlive the connection
 };
 
 /// A connection to an SQLite file. All errors are thrown as `StoreError`.
@@ -111,10 +110,6 @@ class Database {
   OpenMode mode_;
   sqlite3* connection_ = nullptr;
 };
-
-/// True for the `f_type` (statfs(2)) of a file system on which a write-ahead log is known to be
-/// safe.
-bool supports_write_ahead_log(std::uint32_t file_system_type);
 
 /// Removes the journal files that SQLite may have left beside a database.
 void remove_journals(const std::string& path);

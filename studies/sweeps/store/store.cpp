@@ -8,13 +8,12 @@
 #include <fstream>
 #include <utility>
 
-#include <sys/utsname.h>
-#include <unistd.h>
-
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/platform/files.hpp"
+#include "engine/platform/resources.hpp"
 #include "engine/run/blocks.hpp"
 #include "studies/simulation/version/version.hpp"
 #include "studies/sweeps/store/migration.hpp"
@@ -72,7 +71,8 @@ void merge_version_lists(std::string& list, std::string_view additions) {
 }
 
 void throw_if_exists(const std::string& path) {
-  if (::access(path.c_str(), F_OK) == 0) throw StoreError(fmt::format("{}: already exists", path));
+  if (std::error_code error; std::filesystem::exists(path, error))
+    throw StoreError(fmt::format("{}: already exists", path));
 }
 
 }  // namespace
@@ -85,12 +85,6 @@ bool StoredDesignMetadata::is_of_this_release() const {
     rest = end == rest.npos ? "" : rest.substr(end + kVersionSeparator.size());
   }
   return true;
-}
-
-std::string describe_this_machine() {
-  utsname name{};
-  if (uname(&name) != 0) return "unknown";
-  return fmt::format("{} {} {}", name.nodename, name.sysname, name.machine);
 }
 
 bool is_sqlite_file(const std::string& path) {
@@ -116,14 +110,15 @@ Store Store::create(const std::string& path, const LoadedStudy& study, const Sto
                     const std::function<void(Store&)>& fill) {
   throw_if_exists(path);
   const std::filesystem::path folder = std::filesystem::absolute(path).parent_path();
-  if (::access(folder.c_str(), W_OK | X_OK) != 0) {
-    throw StoreError(fmt::format("{}: cannot be created: {}", path, std::strerror(errno)));
+  if (const std::error_code denied = platform::write_access_error(folder.string())) {
+    throw StoreError(fmt::format("{}: cannot be created: {}", path, denied.message()));
   }
   const auto lock = std::make_shared<store::WriterLock>(path);
   // We hold the writer lock, so any existing temporary file was left by a killed process.
   const std::string temporary_path = path + ".creating";
   const auto remove_temporary = [&] {
-    ::unlink(temporary_path.c_str());
+    std::error_code ignored;
+    std::filesystem::remove(temporary_path, ignored);
     store::remove_journals(temporary_path);
   };
   remove_temporary();
@@ -134,7 +129,7 @@ Store Store::create(const std::string& path, const LoadedStudy& study, const Sto
       store.in_transaction([&] {
         store::create_tables(store.file_->database);
         store.set_setting("version", version());
-        store.set_setting("machine", describe_this_machine());
+        store.set_setting("machine", platform::describe_this_machine());
         store.set_study(study, shard);
         if (fill) fill(store);
       });

@@ -154,7 +154,4 @@ class Store {
   std::uint32_t archive_number_;
 };
 
-/// Returns the host name, operating system and processor.
-std::string describe_this_machine();
-
 }  // namespace nines

@@ -101,10 +101,10 @@ class SituationWriter {
   Message headline_of_failure() const {
     const double share = period_.failed_share;
     if (share == 1 || share == 0) return Message("{} is down", service_.name);
-    const long one_in = std::lround(1.0 / share);
+    const std::int64_t one_in = std::llround(1.0 / share);
     if (one_in > 1 && (one_in > 100 || std::abs(static_cast<double>(one_in) * share - 1) < 0.01))
       return Message("1 request in {} fails", one_in);
-    return Message("{} % of the requests fail", std::min(99L, std::lround(100 * share)));
+    return Message("{} % of the requests fail", std::min(99LL, std::llround(100 * share)));
   }
 
   void add_failures() {

@@ -6,12 +6,8 @@
 #include <regex>
 #include <thread>
 
-#include <fcntl.h>
 #include <gtest/gtest.h>
-#include <linux/magic.h>
 #include <sqlite3.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/simulation/estimate/period.hpp"
@@ -20,51 +16,10 @@
 #include "studies/sweeps/merge.hpp"
 #include "studies/sweeps/store/database.hpp"
 #include "studies/sweeps/study_estimates.hpp"
-#include "tests/support/files.hpp"
-#include "tests/support/paths.hpp"
+#include "tests/studies/sweeps/store_fixture.hpp"
 
 namespace nines::store_test {
 namespace {
-
-namespace fs = std::filesystem;
-
-const fs::path kTestFileDir = test::source_path("tests/studies/files");
-
-/// Returns a study whose designs each end in a partial block of fewer than 64 runs.
-LoadedStudy small_study() {
-  StudySourceTexts texts = load_study_file((kTestFileDir / "precise.yaml").string()).texts;
-  texts.study_text = std::regex_replace(texts.study_text, std::regex("\n(precision|runs):.*"), "") +
-                     "runs: 2555\n";
-  LoadedStudy loaded = load_study(std::move(texts));
-  EXPECT_TRUE(loaded.study) << format_study_errors(loaded);
-  return loaded;
-}
-
-/// Returns the value and lower bound of every estimate of every design, for exact comparison.
-std::vector<double> all_estimates(const LoadedStudy& loaded, const Store& store) {
-  DesignCache designs(loaded);
-  std::vector<double> values;
-  for (const EstimatedDesign& design : estimate_study(designs, store).designs) {
-    EXPECT_TRUE(design.is_complete);
-    for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
-      values.insert(values.end(), {f.estimate.value, f.estimate.low});
-    }
-  }
-  return values;
-}
-
-class StoreInProcess : public testing::Test {
- protected:
-  std::string path_of(const std::string& name) const { return folder_ / name; }
-  std::vector<double> run_uninterrupted(const LoadedStudy& loaded) {
-    Store store = Store::create(path_of("whole.db"), loaded, {});
-    DesignCache designs(loaded);
-    StudyScheduler scheduler(designs, &store, {}, {});
-    EXPECT_TRUE(run_scheduler(scheduler, {2}));
-    return all_estimates(loaded, store);
-  }
-  test::TempDir folder_;
-};
 
 TEST_F(StoreInProcess, ResumesAfterRepeatedInterruptions) {
   const LoadedStudy loaded = small_study();
@@ -148,33 +103,6 @@ TEST_F(StoreInProcess, RollsBackAnInterruptedCommit) {
             expected);
 }
 
-/// A colleague's store or an archived one may be in a read-only directory.
-TEST_F(StoreInProcess, CanBeReadFromAReadOnlyDirectory) {
-  const LoadedStudy loaded = small_study();
-  const std::vector<double> expected = run_uninterrupted(loaded);
-  EXPECT_FALSE(fs::exists(path_of("whole.db-wal")));
-  EXPECT_FALSE(fs::exists(path_of("whole.db.lock")));
-  fs::permissions(folder_.path(), fs::perms{0555});
-  fs::permissions(path_of("whole.db"), fs::perms{0444});
-  constexpr uid_t kNobody = 65534;
-  const uid_t original_uid = ::geteuid();
-  // Root ignores file permissions, so switch to an unprivileged user.
-  ASSERT_EQ(::seteuid(original_uid == 0 ? kNobody : original_uid), 0);
-  EXPECT_NE(::access(path_of("new").c_str(), W_OK), 0);
-  EXPECT_EQ(all_estimates(loaded, Store::open(path_of("whole.db"), Store::Access::read)), expected);
-  ASSERT_EQ(::seteuid(original_uid), 0);
-  fs::permissions(folder_.path(), fs::perms::owner_all);
-}
-
-/// On NFS, flock(2) locks the whole file and would conflict with SQLite's own locks.
-TEST_F(StoreInProcess, DoesNotFlockTheDatabaseFile) {
-  const LoadedStudy loaded = small_study();
-  const Store writer = Store::create(path_of("x.db"), loaded, {});
-  const int file = ::open(path_of("x.db").c_str(), O_RDWR | O_CLOEXEC);
-  EXPECT_EQ(flock(file, LOCK_EX | LOCK_NB), 0);
-  ::close(file);
-}
-
 TEST_F(StoreInProcess, ShardsMergeInAnyOrder) {
   const LoadedStudy loaded = small_study();
   const std::vector<double> expected = run_uninterrupted(loaded);
@@ -239,16 +167,6 @@ TEST_F(StoreInProcess, KeepsACopyOfItsDataFiles) {
   EXPECT_THROW(merge_stores(path_of("all.db"),
                             {other, Store::open(path_of("x.db"), Store::Access::read)}, {}),
                StoreError);
-}
-
-/// A store from an earlier release has no `precise` key. It keeps that release's stopping rule,
-/// which ignores sampling warnings.
-TEST(Store, UsesAWriteAheadLogOnlyOnKnownLocalFileSystems) {
-  EXPECT_TRUE(store::supports_write_ahead_log(EXT4_SUPER_MAGIC));
-  EXPECT_TRUE(store::supports_write_ahead_log(BTRFS_SUPER_MAGIC));
-  for (const std::uint32_t type :
-       std::array<std::uint32_t, 3>{V9FS_MAGIC, NFS_SUPER_MAGIC, 0x65735546 /*FUSE*/})
-    EXPECT_FALSE(store::supports_write_ahead_log(type)) << type;
 }
 
 /// An unobserved rare fire widens the interval of two designs' difference.

@@ -1,10 +1,11 @@
 // Tests the loading of libraries on demand.
-#include "engine/base/shared_library.hpp"
 
 #include <stdexcept>
 #include <string>
 
 #include <gtest/gtest.h>
+
+#include "engine/platform/linux/shared_library.hpp"
 
 namespace nines {
 namespace {
@@ -20,21 +21,22 @@ std::string load_error_of(Action action) {
 }
 
 TEST(SharedLibrary, IsFoundByItsFileNameIfItsFolderHasChanged) {
-  const SharedLibrary library({"/no/such/folder/libm.so.6"}, "libm", "install it");
+  const platform::SharedLibrary library({"/no/such/folder/libm.so.6"}, "libm", "install it");
   double (*const cube_root)(double) = library.find("cbrt");
   EXPECT_DOUBLE_EQ(cube_root(8.0), 2.0);
 }
 
 TEST(SharedLibrary, ReportsTheCauseAndTheRemedyIfItIsMissing) {
-  const std::string error = load_error_of(
-      [] { const SharedLibrary library({"/no/such/libabsent.so.1"}, "Absent", "install it"); });
+  const std::string error = load_error_of([] {
+    const platform::SharedLibrary library({"/no/such/libabsent.so.1"}, "Absent", "install it");
+  });
   EXPECT_TRUE(error.starts_with("cannot load Absent: libabsent.so.1: ")) << error;
   EXPECT_TRUE(error.ends_with("\nhint: install it")) << error;
 }
 
 TEST(SharedLibrary, ReportsAMissingSymbol) {
-  const SharedLibrary library({"libabsent.so.1", "libabsent.so.2", "libm.so.6"}, "libm",
-                              "install it");
+  const platform::SharedLibrary library({"libabsent.so.1", "libabsent.so.2", "libm.so.6"}, "libm",
+                                        "install it");
   EXPECT_EQ(load_error_of([&] { library.find("no_such_function"); }),
             "cannot load libm: its library has no symbol no_such_function\nhint: install it");
 }

@@ -47,7 +47,7 @@ bool set_group_members(EditableDocument& edit, const std::string& group, const N
       if (list_path.back() == "priorities" && old_index == old_members.size() &&
           numbers.size() > 1) {
         numbers.back() =
-            std::to_string(std::lround(std::strtod(numbers.end()[-2].c_str(), nullptr)) - 1);
+            std::to_string(std::llround(std::strtod(numbers.end()[-2].c_str(), nullptr)) - 1);
       }
     }
     if (!edit.set(list_path, "[" + join(numbers, ", ") + "]")) return false;

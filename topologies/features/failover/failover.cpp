@@ -21,8 +21,8 @@ namespace {
 
 /// Returns the last number in `name`, or 1. Members get their fence devices by this number, which
 /// stays the same when a name range is split or written out.
-long last_number_in(const std::string& name) {
-  long number = 1;
+std::int64_t last_number_in(const std::string& name) {
+  std::int64_t number = 1;
   if (const std::optional<NumberedName> parts = split_at_last_number(name))
     std::from_chars(parts->number.data(), parts->number.data() + parts->number.size(), number);
   return number;
@@ -154,9 +154,9 @@ class FailoverNameResolver {
                           fmt::format("{{spread: {}}}", level.names.front().name)));
       }
       if (level.tag == "spread") {
-        const long offset =
+        const std::int64_t offset =
             last_number_in(component.name) - last_number_in(topology_.name_of(devices.front()));
-        const auto count = static_cast<long>(devices.size());
+        const auto count = static_cast<std::int64_t>(devices.size());
         devices = {devices[static_cast<std::size_t>((offset % count + count) % count)]};
       }
       if (contains(devices, ComponentOrGroupRef{false, c})) {

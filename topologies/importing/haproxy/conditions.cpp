@@ -74,7 +74,7 @@ class ConditionParser {
     const std::size_t end = std::min(text_.find_first_of(" ()&|!", pos_), text_.size());
     const std::string_view name = std::string_view(text_).substr(pos_, end - pos_);
     pos_ = end;
-    long number = 0;
+    std::int64_t number = 0;
     const auto [parsed_end, error] =
         std::from_chars(name.data(), name.data() + name.size(), number);
     if (error == std::errc() && parsed_end == name.data() + name.size()) return {number != 0, true};

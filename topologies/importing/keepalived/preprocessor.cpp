@@ -1,6 +1,7 @@
 #include "topologies/importing/keepalived/preprocessor.hpp"
 
-#include <fnmatch.h>
+#include <sqlite3.h>
+#include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
 #include <filesystem>
@@ -53,7 +54,9 @@ std::string_view without_comment(std::string_view line) {
 bool matches_include(const std::filesystem::path& pattern, const std::filesystem::path& path,
                      const std::filesystem::path& including_path) {
   if (pattern.filename() == path.filename()) return true;
-  if (fnmatch(pattern.filename().c_str(), path.filename().c_str(), 0) != 0) return false;
+  // Windows has no fnmatch(3). SQLite matches alike, but negates a set with ^.
+  const std::string glob = boost::replace_all_copy(pattern.filename().string(), "[!", "[^");
+  if (sqlite3_strglob(glob.c_str(), path.filename().string().c_str()) != 0) return false;
   return pattern.has_parent_path()
              ? pattern.parent_path().filename() == path.parent_path().filename()
              : path.parent_path() == including_path.parent_path();

@@ -35,7 +35,7 @@ class ServerReader {
       task_definitions_.emplace(definition->text("family"), definition);
     for (const Resource* service : reading_.resources.managed("aws_ecs_service"))
       read_ecs_service(*service);
-    long total = 0;
+    std::int64_t total = 0;
     for (const ServerSet& set : sets()) total += set.count;
     if (total > kMaxServers)
       throw PlanError(Message("there are {} servers; the limit is {}", total, kMaxServers));

@@ -10,6 +10,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/text.hpp"
+#include "engine/platform/terminal.hpp"
 #include "tests/support/program.hpp"
 
 namespace nines::test::config_commands {
@@ -90,11 +91,11 @@ class ConfigCommandTest : public testing::Test {
   /// Runs `script` with bash in the folder, with `nines` on the path.
   CommandResult shell(const std::string& script) const {
     const int status = std::system(
-        fmt::format(
-            "cd {} && PATH={}:$PATH bash -c {} >.out 2>.err </dev/null",
-            shell_quote(folder_.path().string()),
-            shell_quote(std::filesystem::path(nines_executable_path()).parent_path().string()),
-            shell_quote(script))
+        fmt::format("cd {} && PATH={}:$PATH bash -c {} >.out 2>.err </dev/null",
+                    platform::shell_quote(folder_.path().string()),
+                    platform::shell_quote(
+                        std::filesystem::path(nines_executable_path()).parent_path().string()),
+                    platform::shell_quote(script))
             .c_str());
     CommandResult result{WIFEXITED(status) ? WEXITSTATUS(status) : -1,
                          file_contents(folder_ / ".out"), file_contents(folder_ / ".err")};

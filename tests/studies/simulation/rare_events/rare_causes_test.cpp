@@ -61,6 +61,18 @@ void expect_accurate(const Estimate& e, double exact) {
   EXPECT_LT(relative_half_width(e), 0.2);
 }
 
+TEST(RareFailureCauses, DoNotCountOverlappingScriptedFaultsAgain) {
+  const CampaignResult result = simulate_yaml(R"(nines: 1
+components: {"n-[1..3]": {mttf: 200y, mttr: 1h}}
+groups: {g: {policy: active_active, members: n-*, detection: perfect}}
+services: {s: {through: g}}
+faults:
+  - {of: n-1, when: {at: 24h}, for: 3h}
+  - {of: [n-2, n-3], when: {at: 25h}, for: 3h}
+)");
+  EXPECT_NEAR(first_service(result).unavailability.value * kYear_s, 2 * kHour_s, 1.0);
+}
+
 TEST(RareFailureCauses, AreFoundEvenIfPlainRunsLookPrecise) {
   for (const std::optional<double> precision : {std::optional<double>(), std::optional(0.02)}) {
     Campaign campaign = cli_default_campaign();

@@ -1,18 +1,24 @@
-#include "engine/base/cores.hpp"
+#include "engine/platform/resources.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <cstdlib>
 #include <fstream>
 #include <iterator>
 #include <limits>
+#include <memory>
 #include <sstream>
 #include <thread>
 
-#ifdef __linux__
+#include <malloc.h>
 #include <sched.h>
-#endif
+#include <sys/mman.h>
+#include <sys/utsname.h>
+#include <unistd.h>
 
-namespace nines {
+#include "engine/platform/linux/details.hpp"
+
+namespace nines::platform {
 namespace {
 
 double read_core_quota(const std::string& folder) {
@@ -31,7 +37,6 @@ double read_core_quota(const std::string& folder) {
 
 /// Returns the number of cores that the scheduler may run this process on.
 unsigned affinity_core_count() {
-#ifdef __linux__
   // std::thread::hardware_concurrency() counts all cores of the machine in some C libraries.
   constexpr std::size_t kMaxCores = 8192;
   cpu_set_t* const set = CPU_ALLOC(kMaxCores);
@@ -40,7 +45,6 @@ unsigned affinity_core_count() {
   const int count = has_mask ? CPU_COUNT_S(bytes, set) : 0;
   CPU_FREE(set);
   if (count > 0) return static_cast<unsigned>(count);
-#endif
   return std::max(1U, std::thread::hardware_concurrency());
 }
 
@@ -76,4 +80,31 @@ unsigned usable_cores() {
   return quota < cores ? std::max(1U, static_cast<unsigned>(quota)) : cores;
 }
 
-}  // namespace nines
+// Uses huge pages (madvise(2)). Small pages cost a quarter of a large document's load time.
+void reserve_heap(std::size_t bytes) {
+  constexpr std::size_t kHugePageBytes = std::size_t{2} << 20;
+  if (bytes < 4 * kHugePageBytes) return;
+  // M_TOP_PAD makes the next allocation that does not fit grow the heap by `bytes`. Setting it also
+  // turns off glibc's dynamic mmap and trim thresholds, so set both to the largest values that
+  // glibc would have raised them to (mallopt(3), M_MMAP_THRESHOLD).
+  const auto mmap_threshold = static_cast<int>(std::size_t{32} << 20);
+  mallopt(M_MMAP_THRESHOLD, mmap_threshold);
+  mallopt(M_TRIM_THRESHOLD, 2 * mmap_threshold);
+  mallopt(M_TOP_PAD, static_cast<int>(std::min<std::size_t>(bytes, 2'000'000'000)));
+  char* const old_heap_end = static_cast<char*>(sbrk(0));
+  // Grow the heap now. Without `volatile`, the compiler would remove the malloc and the free.
+  void* volatile allocation = std::malloc(mmap_threshold / 2);
+  std::free(allocation);
+  void* start = old_heap_end;
+  auto length = static_cast<std::size_t>(static_cast<char*>(sbrk(0)) - old_heap_end);
+  if (std::align(kHugePageBytes, 1, start, length) != nullptr)
+    madvise(start, length, MADV_HUGEPAGE);
+}
+
+std::string describe_this_machine() {
+  utsname name{};
+  if (uname(&name) != 0) return "unknown";
+  return std::string(name.nodename) + " " + name.sysname + " " + name.machine;
+}
+
+}  // namespace nines::platform

@@ -1,11 +1,21 @@
-// Finds and runs other programs, without a shell.
+// This process, and other programs, which run without a shell.
 #pragma once
 
+#include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
-namespace nines {
+namespace nines::platform {
+
+int process_id();
+
+std::filesystem::path path_of_this_program();
+/// Returns the path of the program or shared library that this code is linked into.
+std::filesystem::path path_of_this_binary();
+/// Returns the hash that the linker's `--build-id` has put into the program, or nothing.
+std::span<const unsigned char> linker_build_id();
 
 /// Returns the path of the first executable called `name` in the folders of PATH.
 std::optional<std::string> find_program_on_path(const std::string& name);
@@ -15,4 +25,4 @@ std::optional<std::string> find_program_on_path(const std::string& name);
 std::optional<std::string> read_program_output(std::string program, std::string argument,
                                                std::string_view input = "");
 
-}  // namespace nines
+}  // namespace nines::platform

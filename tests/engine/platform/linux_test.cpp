@@ -1,18 +1,20 @@
-// Tests that the usable core count respects the CPU affinity mask and cgroup quotas.
+// Tests the parts of the platform layer that only Linux has.
 #include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <string>
 #include <thread>
 
+#include <linux/magic.h>
 #include <sched.h>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
 
-#include "engine/base/cores.hpp"
+#include "engine/platform/linux/details.hpp"
+#include "engine/platform/resources.hpp"
 
-namespace nines::cores_test {
+namespace nines::platform {
 namespace {
 
 TEST(UsableCores, FollowTheAffinityMask) {
@@ -56,5 +58,13 @@ TEST(UsableCores, AreLimitedByTheCgroupQuota) {
   fs::remove_all(mount);
 }
 
+TEST(FileSystems, CountAsLocalOnlyIfTheyAreKnown) {
+  EXPECT_TRUE(is_local_file_system(EXT4_SUPER_MAGIC));
+  EXPECT_TRUE(is_local_file_system(BTRFS_SUPER_MAGIC));
+  EXPECT_FALSE(is_local_file_system(V9FS_MAGIC));
+  EXPECT_FALSE(is_local_file_system(NFS_SUPER_MAGIC));
+  EXPECT_FALSE(is_local_file_system(0x65735546 /*FUSE*/));
+}
+
 }  // namespace
-}  // namespace nines::cores_test
+}  // namespace nines::platform

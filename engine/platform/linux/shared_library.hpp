@@ -9,7 +9,7 @@
 
 #include <dlfcn.h>
 
-namespace nines {
+namespace nines::platform {
 
 /// A shared library that stays loaded until the process ends.
 class SharedLibrary {
@@ -57,4 +57,4 @@ class SharedLibrary {
   std::string remedy_;
 };
 
-}  // namespace nines
+}  // namespace nines::platform

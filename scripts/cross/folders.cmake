@@ -1,0 +1,12 @@
+# Where dependencies.sh puts the compiler and the libraries for `triple`.
+file(REAL_PATH ${CMAKE_CURRENT_LIST_DIR}/../.. cross)
+string(APPEND cross /build/cross)
+set(tools ${cross}/toolchain/bin/${triple})
+set(CMAKE_C_COMPILER ${tools}-gcc)
+set(CMAKE_CXX_COMPILER ${tools}-g++)
+set(CMAKE_FIND_ROOT_PATH ${cross}/${CMAKE_SYSTEM_NAME})
+set(CMAKE_PREFIX_PATH ${CMAKE_FIND_ROOT_PATH}/usr)
+set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
+set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
