@@ -9,9 +9,6 @@
 
 #include "engine/platform/windows/handle.hpp"
 
-/// Makes MinGW's start-up code expand arguments such as *.db, which the shells of Windows do not.
-int _dowildcard = -1;
-
 namespace nines::platform {
 namespace {
 
@@ -33,8 +30,10 @@ void prepare_standard_streams() {
     if (handle_of(stream) != nullptr) _setmode(_fileno(stream), _O_BINARY);
   }
   for (std::FILE* const stream : {stdout, stderr}) {
-    if (DWORD mode = 0; GetConsoleMode(handle_of(stream), &mode))
+    if (DWORD mode = 0; GetConsoleMode(handle_of(stream), &mode)) {
       SetConsoleMode(handle_of(stream), mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
+      std::setvbuf(stream, nullptr, _IONBF, 0);  // or Wine writes each byte of a character alone
+    }
   }
   static const UINT code_page_of_shell = GetConsoleOutputCP();
   SetConsoleOutputCP(CP_UTF8);

@@ -1,10 +1,12 @@
 #include "studies/interfaces/cli/command.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <sstream>
 
 #include <CLI/CLI.hpp>
 
+#include "engine/platform/arguments.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines::cli {
@@ -188,12 +190,25 @@ OptionHandle Command::add_flag(const std::string& name, std::string& percentage,
 
 OptionHandle Command::add_option(const std::string& name, std::string& value,
                                  const std::string& help) {
-  return OptionHandle(app_->add_option(name, value, help));
+  CLI::Option* const option = app_->add_option(name, value, help);
+  if (option->get_positional()) {  // stores keep such a path, and may move to another system
+    option->transform(
+        [](const std::string& word) { return std::filesystem::path(word).generic_string(); });
+  }
+  return OptionHandle(option);
 }
 
 OptionHandle Command::add_option(const std::string& name, std::vector<std::string>& values,
                                  const std::string& help) {
   return OptionHandle(app_->add_option(name, values, help));
+}
+
+OptionHandle Command::add_files(const std::string& name, std::vector<std::string>& paths,
+                                const std::string& help) {
+  const auto expand = [&paths](const std::vector<std::string>& words) {
+    for (const std::string& word : words) paths.append_range(platform::files_of_argument(word));
+  };
+  return OptionHandle(app_->add_option_function<std::vector<std::string>>(name, expand, help));
 }
 
 OptionHandle Command::add_option(const std::string& name, int& value, const std::string& help) {

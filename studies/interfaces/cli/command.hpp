@@ -77,6 +77,9 @@ class Command {
   OptionHandle add_option(const std::string& name, std::string& value, const std::string& help);
   OptionHandle add_option(const std::string& name, std::vector<std::string>& values,
                           const std::string& help);
+  /// Adds a positional argument for any number of files, which may be named with wildcards.
+  OptionHandle add_files(const std::string& name, std::vector<std::string>& paths,
+                         const std::string& help);
   OptionHandle add_option(const std::string& name, int& value, const std::string& help);
   OptionHandle add_option(const std::string& name, unsigned& value, const std::string& help);
   OptionHandle add_option(const std::string& name, std::uint64_t& value, const std::string& help);

@@ -300,10 +300,9 @@ void add_compare_command(Command& program) {
       "  nines compare main/ branch/ --markdown --check --strict\n"
       "  terraform show -json tfplan | nines compare - --check --strict\n");
   command
-      .add_option(
-          "files", options->input.files,
-          "Topology files, names of bundled topologies, configuration files or folders (one "
-          "per design), or a single Terraform plan; - is standard input")
+      .add_files("files", options->input.files,
+                 "Topology files, names of bundled topologies, configuration files or folders (one "
+                 "per design), or a single Terraform plan; - is standard input")
       .required();
   add_what_if_options(command, options->input.what_if);
   add_import_options(command, options->input.import);

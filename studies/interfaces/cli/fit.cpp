@@ -163,7 +163,7 @@ void add_fit_command(Command& program) {
       "Include units that are still in service (right-censored data), and mark them in a status "
       "column.\n");
   command
-      .add_option(
+      .add_files(
           "file", options->history.files,
           "CSV of lifetimes or incidents, JSON of Prometheus or of pods, or - for standard input")
       .required();

@@ -44,8 +44,8 @@ void add_import_command(Command& program) {
       "  terraform show -json tfplan | nines import -\n"
       "  nines import /etc/haproxy/haproxy.cfg --output shop.yaml\n");
   command
-      .add_option("file", options->input.files,
-                  "Configuration files and folders, or - for standard input")
+      .add_files("file", options->input.files,
+                 "Configuration files and folders, or - for standard input")
       .required();
   command.add_option("--output,-o", options->output_path,
                      "File to write the topology to. Default: standard output");

@@ -61,7 +61,7 @@ void add_input_options(Command& command, InputOptions& options) {
 }
 
 OptionHandle add_optional_input_options(Command& command, InputOptions& options) {
-  const OptionHandle files = command.add_option(
+  const OptionHandle files = command.add_files(
       "file", options.files,
       "Topology file, the name of an example from `nines list`, or configuration files "
       "and folders to import; - is standard input");

@@ -243,7 +243,7 @@ void add_lesson_command(Command& program) {
       .add_option("lesson", options->lesson_path_or_name,
                   "Lesson file, or the number of a bundled lesson")
       .required();
-  check.add_option("files", options->submitted_files, "Homework files or topologies to grade");
+  check.add_files("files", options->submitted_files, "Homework files or topologies to grade");
   check
       .add_option("--step", options->step_number,
                   "Step number of the design exercise to grade topologies against")

@@ -13,6 +13,7 @@
 #include "studies/report/format/text.hpp"
 #include "studies/report/page/renderers.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines::cli {
 namespace {
@@ -60,12 +61,12 @@ double parse_fraction_option(const std::string& name, const std::string& text) {
 
 void check_outputs_differ(const std::vector<std::pair<const char*, std::string>>& path_by_option) {
   namespace fs = std::filesystem;
-  std::map<fs::path, const char*> option_by_path;
+  std::map<std::string, const char*> option_by_path;  // folded: many file systems ignore case
   for (const auto& [option, path] : path_by_option) {
     // A pipe, such as /dev/stdout, has no canonical path.
     if (path.empty() || path == "-" || fs::is_other(path)) continue;
-    const auto [other, is_new] =
-        option_by_path.emplace(fs::weakly_canonical(fs::absolute(path)), option);
+    const auto [other, is_new] = option_by_path.emplace(
+        fold_text(fs::weakly_canonical(fs::absolute(path)).string()), option);
     if (!is_new)
       throw report::UsageError(fmt::format("{} and {} name the same file", other->second, option));
   }

@@ -325,8 +325,8 @@ void add_plan_command(Command& program) {
       "  nines plan mine.yaml --store mine.db       save progress; run it again to resume\n"
       "  mpirun -n 4 nines plan mine.yaml\n");
   command
-      .add_option("study", options->inputs,
-                  "Topologies with prices, a study file, or the name of a bundled one")
+      .add_files("study", options->inputs,
+                 "Topologies with prices, a study file, or the name of a bundled one")
       .required();
   command.add_option("--seed", options->seed, "Random seed; overrides the seed in the study");
   command.add_option("--report", options->report_path, "Write a purchase report to this HTML file");

@@ -80,8 +80,8 @@ void add_review_command(Command& program) {
       "  helm template shop | nines review -\n"
       "  nines review manifests/ --nodes 6 --zones 3 --markdown\n");
   command
-      .add_option("file", options->input.files,
-                  "A topology, or configuration files and folders; - is standard input")
+      .add_files("file", options->input.files,
+                 "A topology, or configuration files and folders; - is standard input")
       .required();
   add_what_if_options(command, options->input.what_if);
   add_import_options(command, options->input.import);

@@ -21,6 +21,7 @@
 #include "studies/sweeps/merge.hpp"
 #include "studies/sweeps/resume.hpp"
 #include "topologies/document/write.hpp"
+#include "topologies/language/text_folding.hpp"
 
 namespace nines::cli {
 namespace {
@@ -136,7 +137,7 @@ std::vector<std::string> store_and_study_paths(const Store& store) {
 }
 
 int execute_export(StoreCommandOptions options) {
-  if (options.output_path.ends_with(".csv") && !options.output.json &&
+  if (fold_text(options.output_path).ends_with(".csv") && !options.output.json &&
       !options.output.dataframe_csv)
     options.output.csv = true;
   const Store current = Store::open(options.store_path, Store::Access::read);
@@ -353,7 +354,7 @@ void add_store_commands(Command& study) {
   merge_command.set_footer("Example:\n  nines study merge all.db shard-1.db shard-2.db\n");
   merge_command.add_option("store", options->store_path, "Path of the new store").required();
   merge_command
-      .add_option("parts", options->shard_paths, "Stores of the shards, written by `run --shard`")
+      .add_files("parts", options->shard_paths, "Stores of the shards, written by `run --shard`")
       .required();
   merge_command.add_flag("--quiet", options->output.quiet, "Do not print status messages");
   merge_command.set_action([options] { return execute_merge(*options); });

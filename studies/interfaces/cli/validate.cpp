@@ -121,7 +121,7 @@ void add_validate_command(Command& program) {
       "validate", "Check topologies, studies and lessons without running them");
   command.set_footer("Example:\n  nines validate shop.yaml\n");
   command
-      .add_option(
+      .add_files(
           "files", options->files,
           "Topology, study or lesson files, names of examples from `nines list`, or configuration "
           "files and folders. Each is checked on its own")

@@ -4,6 +4,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
+#include "engine/platform/arguments.hpp"
 #include "engine/platform/terminal.hpp"
 #include "studies/records/format.hpp"
 #include "studies/report/summary/exact_figures.hpp"
@@ -111,10 +112,11 @@ Page outage_history_page(const OutageHistoryFit& fit, Language language) {
                  : "not counted above; unless the monitoring failed, give their domain this")};
     page.add(common.add(yaml_listing(with_source_key(fit.common_cause, fit.file_names))));
   }
-  const Listing options{join(mode, " \\\n", [&](const auto& p) {
-    return "--set " +
-           platform::shell_quote(fmt::format("{}.{}={}", fit.failure_mode_path, p.first, p.second));
-  })};
+  const Listing options{
+      join(mode, fmt::format(" {}\n", platform::line_continuation()), [&](const auto& p) {
+        return "--set " + platform::shell_quote(
+                              fmt::format("{}.{}={}", fit.failure_mode_path, p.first, p.second));
+      })};
   page.add(
       Section{i18n("As options of `nines run`"), i18n("`--mode` changes the path")}.add(options));
   return page;
