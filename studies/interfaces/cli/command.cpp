@@ -241,6 +241,7 @@ CommandLine::CommandLine(const std::string& name, const std::string& help,
                          const std::string& version)
     : app_(std::make_unique<CLI::App>(help, name)) {
   app_->set_version_flag("--version", version);
+  app_->allow_windows_style_options(false);  // "/data/shop.yaml" is a path there too
 }
 
 CommandLine::~CommandLine() = default;
