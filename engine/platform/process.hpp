@@ -22,7 +22,8 @@ std::optional<std::string> find_program_on_path(const std::string& name);
 
 /// Runs `program` with one argument, and with `input` as its standard input. Returns its standard
 /// output, or nothing unless it exits with 0.
-std::optional<std::string> read_program_output(std::string program, std::string argument,
+std::optional<std::string> read_program_output(const std::string& program,
+                                               const std::string& argument,
                                                std::string_view input = "");
 
 }  // namespace nines::platform

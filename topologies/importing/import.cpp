@@ -56,9 +56,10 @@ std::vector<Message> describe_skipped_files(const std::vector<ConfigFile>& files
   std::map<InputFormat, std::vector<std::string>> names_by_format;
   for (const ConfigFile& file : files) {
     if (!is_importable(file.format) && file.format != InputFormat::empty &&
-        file.format != InputFormat::topology)
+        file.format != InputFormat::topology) {
       names_by_format[file.format].push_back(
           std::filesystem::path(file.source.path()).filename().string());
+    }
   }
   std::vector<Message> items;
   items.reserve(names_by_format.size());

@@ -81,11 +81,13 @@ std::optional<std::string> find_program_on_path(const std::string& name) {
   return std::nullopt;
 }
 
-std::optional<std::string> read_program_output(std::string program, std::string argument,
+std::optional<std::string> read_program_output(const std::string& program,
+                                               const std::string& argument,
                                                std::string_view input) {
   const MemoryFile input_file(input);
   const MemoryFile output_file("");
-  const std::array<char*, 3> argv{program.data(), argument.data(), nullptr};
+  std::array words{program, argument};  // posix_spawn takes mutable text
+  const std::array<char*, 3> argv{words[0].data(), words[1].data(), nullptr};
   posix_spawn_file_actions_t file_actions;
   posix_spawn_file_actions_init(&file_actions);
   posix_spawn_file_actions_adddup2(&file_actions, input_file.descriptor(), STDIN_FILENO);

@@ -2,10 +2,13 @@
 // utf8.manifest.
 #pragma once
 
+#include <bit>
+#include <cstdio>
 #include <memory>
 #include <string>
 #include <system_error>
 
+#include <io.h>
 #include <windows.h>
 
 namespace nines::platform {
@@ -20,6 +23,12 @@ inline Handle open_file(const std::string& path, DWORD access, DWORD sharing, DW
   const HANDLE file =
       CreateFileA(path.c_str(), access, sharing, nullptr, disposition, flags, nullptr);
   return {file == INVALID_HANDLE_VALUE ? nullptr : file, CloseHandle};
+}
+
+/// Returns null for a standard stream that a program with windows lacks.
+inline HANDLE handle_of(std::FILE* stream) {
+  const int descriptor = _fileno(stream);
+  return descriptor < 0 ? nullptr : std::bit_cast<HANDLE>(_get_osfhandle(descriptor));
 }
 
 inline std::error_code last_error() {

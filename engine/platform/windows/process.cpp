@@ -4,8 +4,6 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include <io.h>
-
 #include "engine/platform/windows/handle.hpp"
 
 namespace nines::platform {
@@ -14,7 +12,7 @@ namespace {
 using TemporaryFile = std::unique_ptr<std::FILE, decltype(&std::fclose)>;
 
 HANDLE inheritable_handle(const TemporaryFile& file) {
-  const auto handle = reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(file.get())));
+  auto* const handle = handle_of(file.get());
   SetHandleInformation(handle, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
   return handle;
 }
@@ -52,15 +50,16 @@ std::optional<std::string> find_program_on_path(const std::string& name) {
   return path.data();
 }
 
-std::optional<std::string> read_program_output(std::string program, std::string argument,
+std::optional<std::string> read_program_output(const std::string& program,
+                                               const std::string& argument,
                                                std::string_view input) {
   // Unlike a pipe, a file never fills up, so neither process waits for the other.
   const TemporaryFile input_file(std::tmpfile(), std::fclose);
   const TemporaryFile output_file(std::tmpfile(), std::fclose);
   if (!input_file || !output_file ||
-      std::fwrite(input.data(), 1, input.size(), input_file.get()) != input.size())
+      std::fwrite(input.data(), 1, input.size(), input_file.get()) != input.size() ||
+      std::fseek(input_file.get(), 0, SEEK_SET) != 0)
     return std::nullopt;
-  std::rewind(input_file.get());
   STARTUPINFOA startup{};
   startup.cb = sizeof startup;
   startup.dwFlags = STARTF_USESTDHANDLES;
@@ -78,7 +77,7 @@ std::optional<std::string> read_program_output(std::string program, std::string 
   DWORD exit_code = 0;
   if (!GetExitCodeProcess(process.get(), &exit_code) || exit_code != 0) return std::nullopt;
   std::string output(GetFileSize(startup.hStdOutput, nullptr), '\0');
-  std::rewind(output_file.get());
+  if (std::fseek(output_file.get(), 0, SEEK_SET) != 0) return std::nullopt;
   output.resize(std::fread(output.data(), 1, output.size(), output_file.get()));
   return output;
 }

@@ -10,14 +10,6 @@
 #include "engine/platform/windows/handle.hpp"
 
 namespace nines::platform {
-namespace {
-
-HANDLE handle_of(std::FILE* stream) {
-  const int descriptor = _fileno(stream);
-  return descriptor < 0 ? nullptr : reinterpret_cast<HANDLE>(_get_osfhandle(descriptor));
-}
-
-}  // namespace
 
 void prepare_standard_streams() {
   // A program with windows has no streams unless they are redirected.

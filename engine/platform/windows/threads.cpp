@@ -19,7 +19,7 @@ void* run_with_extended_precision(void* start) {
 }  // namespace
 
 // libgcc starts threads with __gthr_win32_create; see --wrap in ld(1).
-// NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming)
+// NOLINTBEGIN(*-reserved-identifier,readability-identifier-naming)
 extern "C" int __real___gthr_win32_create(void* thread, void* (*function)(void*), void* argument);
 
 extern "C" int __wrap___gthr_win32_create(void* thread, void* (*function)(void*), void* argument) {
@@ -28,4 +28,4 @@ extern "C" int __wrap___gthr_win32_create(void* thread, void* (*function)(void*)
   if (error != 0) delete start;
   return error;
 }
-// NOLINTEND(bugprone-reserved-identifier,readability-identifier-naming)
+// NOLINTEND(*-reserved-identifier,readability-identifier-naming)
